@@ -117,6 +117,7 @@ const made = [
   await rewritten("docs/reference/configuration.md", withKeys),
   await rewritten("docs/reference/node.md", withNodeApi),
   await rewritten("docs/reference/effect.md", async (page) => withEffectApi(await withModules(page))),
+  await rewritten("docs/reference/extensions.md", withEffectApi),
   await rewritten("docs/reference/errors.md", withReasons),
   await rewritten("docs/reference/cli.md", withHelp),
   await rewritten("docs/reference/metrics.md", withMetrics),

@@ -1,6 +1,7 @@
 /**
  * Reads the declarations of the Effect API. It fills `<!-- members: Topics.make Topics.Topics Cluster.Service.self -->` with the
  * first sentence of each doc comment, and `<!-- options: LivePage.Options -->` with the whole comment of each option.
+ * `<!-- properties: Extension.Listener -->` does the same for an interface with functions.
  *
  * A path names an export of a module, or one member of an interface. A whole interface stands for those of its members that the
  * page doesn't name elsewhere, so a new member appears without an edit.
@@ -108,6 +109,17 @@ const options = (path) => {
   return table(["Option", "Description"], rows)
 }
 
+const properties = (path) => {
+  const [moduleName, name] = path.split(".")
+  const module = moduleOf(moduleName, name)
+  const rows = membersOf(module, name).map((member) => [
+    code(member.key.name + signatureOf(module, member.typeAnnotation.typeAnnotation)),
+    module.commentOf(member)
+  ])
+  if (rows.length === 0) throw new Error(`the Effect API declares no ${path}`)
+  return table(["Name", "Description"], rows)
+}
+
 export const withEffectApi = (page) => {
   const named = new Set(argumentsOf(page, "members").flatMap((paths) => paths.split(" ")))
   const members = (paths) =>
@@ -115,5 +127,5 @@ export const withEffectApi = (page) => {
       ["Name", "Description"],
       paths.split(" ").flatMap((path) => rowsOf(path, named))
     )
-  return fill(page, { members, options })
+  return fill(page, { members, options, properties })
 }

@@ -2,7 +2,8 @@
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, it } from "vitest"
-import { isEntryOf, ownKeys } from "../../packages/core/src/protocol/wire/ownKeys.ts"
+import { ownKeys } from "../../packages/core/src/observer/internal/ownEntries.ts"
+import { isEntryOf } from "../../packages/core/src/protocol/wire/ownKeys.ts"
 import { root } from "../shared/bootstrap.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")

@@ -439,7 +439,7 @@ describe("a cache that nobody reads", () => {
           ["a", "node@b"],
           ["b", "node@a"]
         ] as const
-      ).map(([host, peer]) => vi.spyOn(nodes[host].cluster.unstableHandle().linkTo(peer)!, "trySend"))
+      ).map(([host, peer]) => vi.spyOn(nodes[host].cluster.unstableInternals().links.to(peer)!, "trySend"))
       yield* Effect.andThen(a.get("tea"), pass("61 seconds"))
       assert.isAbove(links[0]!.mock.calls.length, 0)
       for (const link of links) link.mockClear()
@@ -493,7 +493,7 @@ describe("the metrics", () => {
         gc_cache_writes_total: 1,
         gc_cache_write_wait_seconds_total: 0.002
       })
-      const reported = nodes.a.cluster.unstableHandle().counters.caches.get("prices")
+      const reported = nodes.a.cluster.unstableInternals().tools.readRows()["caches"]?.[0]
       assert.deepStrictEqual(reported, {
         name: "prices",
         hits: 2,

@@ -62,6 +62,13 @@ const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, re
     if (host === "blocked") {
       return Stream.fail(new ConnectError({ peer: host, reason: "failed", detail: "no response within 5000 ms" }))
     }
+    if (host === "extended") {
+      const reports = Stream.zipWithIndex(Stream.tick("2 seconds"))
+      return Stream.map(reports, ([, index]) => ({
+        ...reportAt(2 * index, false),
+        extensions: [{ name: "acme.limits", counts: { taken: 10 * index, "\u001b[2J": -0.25 } }]
+      }))
+    }
     if (host === "silent") return Stream.never
     if (host === "frozen") return Stream.concat(Stream.make({ _tag: "Synced" }), Stream.never)
     return Stream.map(Stream.zipWithIndex(Stream.tick("2 seconds")), ([, index]) =>
@@ -101,6 +108,26 @@ describe("gcluster stats", () => {
     })
   )
 
+  it.effect("adds up the latest figures of an extension, and prints their names as text", () =>
+    Effect.gen(function* () {
+      const members = [member("a", ["extended"]), member("b", ["extended"]), member("c", ["idle"])]
+      const { lines, records } = listStats(yield* measured(members), nothing, 0)
+      const cells = lines.slice(5).map((line) => line.split(/ {2,}/))
+      assert.deepStrictEqual(cells.slice(0, 2), [
+        ["EXTENSION", "FIGURE", "NODES", "TOTAL"],
+        ["acme.limits", "taken", "2", "40"]
+      ])
+      assert.deepStrictEqual([cells[2]?.[3], lines.join().includes("\u001b")], ["-0.5", false])
+      assert.deepStrictEqual(records[3], {
+        kind: "extension",
+        name: "acme.limits",
+        figure: "taken",
+        nodes: 2,
+        total: 40
+      })
+    })
+  )
+
   it("shows the hit rate of each cache over all nodes, in the measured period", () => {
     const history = new Rates.History()
     const members = [member("a", []), member("b", [])]
@@ -118,7 +145,7 @@ describe("gcluster stats", () => {
       }
     }
     const { lines, records } = listStats(
-      { figures: history.figuresOf(members, 0), members, reasons: new Map() },
+      { figures: history.figuresOf(members, 0), members, extensions: [], reasons: new Map() },
       nothing,
       0
     )

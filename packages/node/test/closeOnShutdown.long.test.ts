@@ -287,7 +287,7 @@ describe("closeOnShutdown", () => {
       const cluster = yield* make
       const scope = yield* Scope.make()
       yield* Layer.buildWithScope(Readiness.around(Layer.empty, { drainDelay: 0 }), scope)
-      const { shutdown } = (yield* CoreCluster.Cluster).unstableHandle()
+      const { shutdown } = (yield* CoreCluster.Cluster).unstableInternals()
       const stop = () => (shutdown.begin(), Effect.runPromise(Scope.close(scope, Exit.void)))
       return yield* Effect.promise(() => callDuringStop(cluster, http.createServer(), stop))
     })

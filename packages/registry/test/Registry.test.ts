@@ -85,7 +85,7 @@ describe("a registry", () => {
       )
       const first = yield* fork(b.call("door", "1"))
       yield* TestClock.adjust("1 second")
-      nodes.a.cluster.unstableHandle().shutdown.begin()
+      nodes.a.cluster.unstableInternals().shutdown.begin()
       yield* fork(Scope.close(scope, Exit.void))
       const second = yield* fork(b.call("door", "2"))
       assert.strictEqual(yield* run(Fiber.join(first)), "a")

@@ -11,7 +11,9 @@ describe("the tests in documented/", () => {
 
   it("are the manual's examples of tests", () => {
     assert.sameMembers(
-      ["guides/testing", "reference/plugins"].flatMap((page) => examplesIn(`../../../docs/${page}.md`)),
+      ["guides/testing", "reference/plugins"]
+        .flatMap((page) => examplesIn(`../../../docs/${page}.md`))
+        .filter((example) => example.includes("vitest")),
       files
     )
   })

@@ -20,8 +20,8 @@ const talking = Effect.fnUntraced(function* (one: Node, other: Node) {
     [one, other],
     [other, one]
   ] as const) {
-    const channel = yield* from.cluster.unstableHandle().openChannel(`to-${to.cluster.self.name}`)
-    const inbox = yield* to.cluster.unstableHandle().openChannel(`to-${to.cluster.self.name}`)
+    const channel = yield* from.cluster.unstableInternals().channels.open(`to-${to.cluster.self.name}`)
+    const inbox = yield* to.cluster.unstableInternals().channels.open(`to-${to.cluster.self.name}`)
     yield* channel.sendAll(to.cluster.self.name, [Uint8Array.of(1), large])
     const received: Array<Uint8Array> = []
     while (received.length < 2) received.push(...(yield* inbox.receive).map(({ message }) => message))

@@ -185,4 +185,4 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
 
 /** The modules that have no places of their own: what plugins and tools are built from, and the packages that only take options. */
 export const otherModules =
-  /\/(internal|protocol)\/|^core\/(Address|Configuration|DiscoveryError|Field|NameResolver|NodeMetric|NodeName|Observer|Peer|Plugin|Program|Transport) |^node\/AdapterAccess |^(discovery-\w+|transport-\w+|effect-cluster|testkit|ui)\//
+  /\/(internal|protocol)\/|^core\/(Address|Configuration|DiscoveryError|Extension|Field|NameResolver|NodeMetric|NodeName|Observer|Peer|Plugin|Program|Transport) |^node\/AdapterAccess |^(discovery-\w+|transport-\w+|effect-cluster|testkit|ui)\//

@@ -237,7 +237,7 @@ describe("a node that leaves", () => {
     // A signal does this.
     await net.on("a", {
       node: () => {},
-      effect: Cluster.Cluster.useSync((node) => node.unstableHandle().shutdown.begin())
+      effect: Cluster.Cluster.useSync((node) => node.unstableInternals().shutdown.begin())
     })
     return net.stop("a")
   })

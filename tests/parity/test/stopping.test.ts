@@ -18,8 +18,8 @@ type Name = keyof typeof services
 
 /** Does what a signal does. */
 const signal: Code<void> = {
-  node: (cluster) => ClusterEmitter.partsOf(cluster)?.cluster.unstableHandle().shutdown.begin(),
-  effect: Cluster.Cluster.useSync((cluster) => cluster.unstableHandle().shutdown.begin())
+  node: (cluster) => ClusterEmitter.partsOf(cluster)?.cluster.unstableInternals().shutdown.begin(),
+  effect: Cluster.Cluster.useSync((cluster) => cluster.unstableInternals().shutdown.begin())
 }
 
 const handlerOf = (name: Name, seconds: number, done: Array<number>) =>
@@ -205,7 +205,7 @@ describe("a reader that is a fiber of an app with a slow finalizer", () => {
     await net.start("a", broadcast(net, "jobs", []))
     await net.advance(1)
     await net.on("b", signal)
-    await net.on("b", only(Cluster.Cluster.use((cluster) => cluster.unstableHandle().shutdown.beforeInterruption)))
+    await net.on("b", only(Cluster.Cluster.use((cluster) => cluster.unstableInternals().shutdown.beforeInterruption)))
     await net.advance(3)
     expect(done.length).toBeGreaterThan(30)
     expect(done).toEqual(done.map((_, index) => index))

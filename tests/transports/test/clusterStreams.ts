@@ -60,8 +60,8 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
         const a = yield* start(subject, "a", { security: "plain", peers: [slow.address], detector: "lan" })
         yield* sees(a, "a", "b")
         const [from, to] = [
-          yield* a.cluster.unstableHandle().openChannel("x"),
-          yield* target.cluster.unstableHandle().openChannel("x")
+          yield* a.cluster.unstableInternals().channels.open("x"),
+          yield* target.cluster.unstableInternals().channels.open("x")
         ]
         yield* from.send(b, new Uint8Array(2_000).fill(7))
         const [message] = yield* to.receive
@@ -81,8 +81,8 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
         )
         const a = yield* start(subject, "a", { security: "plain", peers: [stuck.address], detector: "erlang" })
         yield* sees(a, "a", "b")
-        yield* target.cluster.unstableHandle().openChannel("x")
-        const channel = yield* a.cluster.unstableHandle().openChannel("x")
+        yield* target.cluster.unstableInternals().channels.open("x")
+        const channel = yield* a.cluster.unstableInternals().channels.open("x")
         stopped = true
         const sending = yield* Effect.forkChild(
           Effect.flip(
@@ -108,7 +108,7 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
           const { name } = a.cluster.self
           let received = 0
           for (const node of [a, other]) {
-            const channel = yield* node.cluster.unstableHandle().openChannel("x")
+            const channel = yield* node.cluster.unstableInternals().channels.open("x")
             const toAll = channel.broadcast(new Uint8Array(100_000))
             yield* Effect.forkScoped(Effect.repeat(toAll, { while: (handed) => handed.length > 0 }))
             yield* Effect.forkScoped(

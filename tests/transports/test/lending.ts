@@ -59,7 +59,7 @@ export const lending = (subject: TransportUnderTest): void => {
             const { a, b, isUndisturbed } = yield* healthy(subject, security)
             const exchange = Effect.fnUntraced(function* (name: string, seed: number) {
               const from = seed === 0 ? b : a
-              const to = yield* b.cluster.unstableHandle().openChannel(name)
+              const to = yield* b.cluster.unstableInternals().channels.open(name)
               const sender = yield* from.cluster.openSender(name)
               const { check, make } = messagesOf(seed)
               const sending = Effect.gen(function* () {
@@ -135,10 +135,10 @@ export const lending = (subject: TransportUnderTest): void => {
     it.live("stay intact if they are forwarded, to others or this node, beyond the consumer's effect", () =>
       Effect.gen(function* () {
         const { a, b, isUndisturbed } = yield* healthy(subject, "plain")
-        const there = yield* b.cluster.unstableHandle().openChannel("there")
+        const there = yield* b.cluster.unstableInternals().channels.open("there")
         const [back, again] = [yield* b.cluster.openSender("back"), yield* b.cluster.openSender("again")]
-        const own = yield* b.cluster.unstableHandle().openChannel("again")
-        const returned = yield* a.cluster.unstableHandle().openChannel("back")
+        const own = yield* b.cluster.unstableInternals().channels.open("again")
+        const returned = yield* a.cluster.unstableInternals().channels.open("back")
         const { check, make } = messagesOf(0)
         const all = Array.from({ length: count }, (_, index) => make(index))
         const sender = yield* a.cluster.openSender("there")

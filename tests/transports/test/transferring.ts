@@ -60,7 +60,7 @@ export const transferring = (subject: TransportUnderTest): void => {
           const check = Effect.gen(function* () {
             const { a, b } = yield* healthy(subject, security)
             const to = b.cluster.self.name
-            const incoming = yield* b.cluster.unstableHandle().openChannel("bytes")
+            const incoming = yield* b.cluster.unstableInternals().channels.open("bytes")
             const outgoing = yield* a.cluster.openSender("bytes")
             yield* warmUpWithResizable(outgoing, to, incoming)
             const count = 2_100
@@ -111,7 +111,7 @@ export const transferring = (subject: TransportUnderTest): void => {
         yield* turns
         long.buffer.transfer()
         const next = yield* Effect.forkChild(outgoing.send(to, messageOf(2, 500)), { startImmediately: true })
-        const incoming = yield* b.cluster.unstableHandle().openChannel("bytes")
+        const incoming = yield* b.cluster.unstableInternals().channels.open("bytes")
         const came: Array<Uint8Array> = []
         while (came.length < 2) for (const { message } of yield* incoming.receive) came.push(message)
         assert.strictEqual(
@@ -128,7 +128,7 @@ export const transferring = (subject: TransportUnderTest): void => {
       Effect.gen(function* () {
         const { a, b } = yield* healthy(subject)
         const outgoing = yield* a.cluster.openSender("bytes")
-        const incoming = yield* b.cluster.unstableHandle().openChannel("bytes")
+        const incoming = yield* b.cluster.unstableInternals().channels.open("bytes")
         const to = b.cluster.self.name
         yield* outgoing.send(to, messageOf(1))
         const gone = messageOf(2)
@@ -150,7 +150,7 @@ export const transferring = (subject: TransportUnderTest): void => {
         const open = Channel.make("typed", Schema.Struct({ bytes: Schema.Uint8ArrayFromBase64 }))
         const incoming = yield* Effect.provideService(open, Cluster.Cluster, b.cluster)
         const outgoing = yield* Effect.provideService(open, Cluster.Cluster, a.cluster)
-        const own = yield* b.cluster.unstableHandle().openChannel("own")
+        const own = yield* b.cluster.unstableInternals().channels.open("own")
         for (const [number, length] of lengths.entries()) {
           const [typed, bytes] = [messageOf(number, length), messageOf(number, length)]
           yield* outgoing.send(b.cluster.self.name, { bytes: typed })

@@ -1,6 +1,6 @@
 /** The metrics of one cache. Updating them costs more than a hit, so the cache only counts, and reports about once a second. */
 import { counter, gauge } from "@gc/core/NodeMetric"
-import type { NodeHandle } from "@gc/core/unstable/Features"
+import type { CacheExtension } from "./cacheNode.ts"
 
 const reads = counter({
   name: "gc_cache_reads_total",
@@ -44,6 +44,19 @@ export type Counts = Record<
   number
 >
 
+/** What observers learn of a cache. */
+type Row = { readonly name: string } & Pick<Counts, "failedLookups" | "hits" | "lookups" | "misses" | "waitingWrites">
+
+const rowsByNode = new WeakMap<CacheExtension, Map<string, Row>>()
+
+/** Returns the rows of a node's caches, by name. */
+const rowsOf = (extension: CacheExtension): Map<string, Row> =>
+  rowsByNode.getOrInsertComputed(extension, () => {
+    const rows = new Map<string, Row>()
+    extension.tools.addRows("caches", () => [...rows.values()])
+    return rows
+  })
+
 export class CacheMetrics {
   readonly counts: Counts = {
     hits: 0,
@@ -56,23 +69,24 @@ export class CacheMetrics {
     waitingWrites: 0,
     waitTime: 0
   }
-  readonly #handle: NodeHandle
+  readonly #extension: CacheExtension
   readonly #name: string
   #reported: Counts | undefined
 
-  constructor(handle: NodeHandle, name: string) {
-    this.#handle = handle
+  constructor(extension: CacheExtension, name: string) {
+    this.#extension = extension
     this.#name = name
     this.report()
   }
 
   close(): void {
     this.report()
-    this.#handle.counters.caches.delete(this.#name)
+    rowsOf(this.#extension).delete(this.#name)
   }
 
   report(): void {
-    const { context, counters } = this.#handle
+    const { context } = this.#extension
+    const rows = rowsOf(this.#extension)
     const [name, before, now] = [this.#name, this.#reported, this.counts]
     const since = (key: keyof Counts): number => now[key] - (before?.[key] ?? 0)
     if (before !== undefined && (Object.keys(now) as Array<keyof Counts>).every((key) => since(key) === 0)) return
@@ -86,11 +100,10 @@ export class CacheMetrics {
     writes.add(context, since("writes"), { name })
     waitSeconds.add(context, since("waitTime") / 1_000, { name })
     // A node can open a cache several times under one name, and observers get the sum.
-    const row = counters.caches.get(name)
-    const total = (key: Exclude<keyof NonNullable<typeof row>, "name">): number =>
-      Math.max(0, (row?.[key] ?? 0) + since(key))
+    const row = rows.get(name)
+    const total = (key: Exclude<keyof Row, "name">): number => Math.max(0, (row?.[key] ?? 0) + since(key))
     waitingWrites.set(context, total("waitingWrites"), { name })
-    counters.caches.set(name, {
+    rows.set(name, {
       name,
       hits: total("hits"),
       misses: total("misses"),

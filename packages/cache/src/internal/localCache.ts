@@ -1,11 +1,11 @@
 /** The values of one cache on one node. This file knows nothing about the other nodes. */
-import type { NodeHandle } from "@gc/core/unstable/Features"
 import { copyOf, sizeOfCopy, type Snapshot, snapshotOf, withoutContext } from "@gc/core/unstable/Safeguards"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Tracer from "effect/Tracer"
 import { LRUCache } from "lru-cache"
+import type { CacheExtension } from "./cacheNode.ts"
 import type { Counts } from "./cacheMetrics.ts"
 import { Doubts } from "./doubts.ts"
 import { all, type Invalidation } from "./keys.ts"
@@ -24,7 +24,7 @@ const [slowCopiesInARow, slowCopy] = [5, 1]
 
 interface Parts<A, E, R> {
   readonly name: string
-  readonly handle: Pick<NodeHandle, "clock" | "fork" | "log" | "now">
+  readonly extension: Pick<CacheExtension, "fork" | "log" | "now" | "timing">
   readonly capacity: number
   /** In milliseconds. */
   readonly maxAge: number
@@ -68,7 +68,7 @@ export class LocalCache<A, E, R> {
 
   get(key: string): Effect.Effect<A, E> {
     return Effect.suspend(() => {
-      const wall = this.#parts.handle.clock.currentTimeMillisUnsafe()
+      const wall = this.#parts.extension.timing.clock.currentTimeMillisUnsafe()
       const entry = this.#isTrusted(wall) ? this.#values.get(key) : undefined
       if (entry === undefined || wall >= entry.expiresAt || this.#dropIfAffected(key, entry)) return this.#miss(key)
       this.#parts.counts.hits++
@@ -83,16 +83,19 @@ export class LocalCache<A, E, R> {
     entry.slowCopies = took < slowCopy ? 0 : entry.slowCopies + 1
     if (entry.slowCopies < slowCopiesInARow || this.#hasWarned) return copy
     this.#hasWarned = true
-    const { handle, name } = this.#parts
+    const { extension, name } = this.#parts
     const text = `a read of the cache ${name} takes ${took.toFixed(1)} ms, because each reader gets its own copy of a value with ${sizeOfCopy(entry.value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
-    handle.log.warn(`cache copies ${name}`, text, { cache: name })
+    extension.log("Warn", `cache copies ${name}`, text, { cache: name })
     return copy
   }
 
   /** Forgets values, including those that are still being looked up. */
   forget(invalidation: Invalidation): void {
     const { isInDoubt, isPrefix, key, needsRecheck } = invalidation
-    const { clock, now } = this.#parts.handle
+    const {
+      now,
+      timing: { clock }
+    } = this.#parts.extension
     const isUnchecked = needsRecheck && !this.#rechecks.add(invalidation, now())
     if (isInDoubt || isUnchecked) this.#doubts.cast(isPrefix ? null : key, clock.currentTimeMillisUnsafe())
     if (!isPrefix) {
@@ -106,7 +109,7 @@ export class LocalCache<A, E, R> {
 
   /** Forgets the keys again whose writes may have committed by now. */
   recheck(): void {
-    for (const invalidation of this.#rechecks.takeDue(this.#parts.handle.now())) this.forget(invalidation)
+    for (const invalidation of this.#rechecks.takeDue(this.#parts.extension.now())) this.forget(invalidation)
   }
 
   #dropIfAffected(key: string, entry: Entry<A>): boolean {
@@ -140,7 +143,7 @@ export class LocalCache<A, E, R> {
     this.#parts.counts.misses++
     return Effect.withFiber(({ context }) =>
       Effect.callback<A, E>((resume) => {
-        const isTrusted = this.#isTrusted(this.#parts.handle.clock.currentTimeMillisUnsafe())
+        const isTrusted = this.#isTrusted(this.#parts.extension.timing.clock.currentTimeMillisUnsafe())
         this.#catchUp(key)
         const pending = this.#pending.getOrInsertComputed(key, () => ({
           lookups: new Lookups(key, this.#host),
@@ -156,7 +159,7 @@ export class LocalCache<A, E, R> {
   /** The timers end with the node, or a lookup that never answers would keep the process alive. */
   readonly #after = (millis: number, action: () => void): (() => void) => {
     let isOver = false
-    const timer = this.#parts.handle.fork(
+    const timer = this.#parts.extension.fork(
       Effect.map(Effect.sleep(millis), () => {
         isOver = true
         action()
@@ -166,8 +169,8 @@ export class LocalCache<A, E, R> {
   }
 
   readonly #start: Host<Snapshot<A>, E>["start"] = (key, onExit) => {
-    const { counts, handle, lookup, maxAge, name, services } = this.#parts
-    const startedAt = handle.now()
+    const { counts, extension, lookup, maxAge, name, services } = this.#parts
+    const startedAt = extension.now()
     const span = Context.getOrUndefined(this.#pending.get(key)?.context ?? Context.empty(), Tracer.ParentSpan)
     const run = Effect.runForkWith(span === undefined ? services : Context.add(services, Tracer.ParentSpan, span))
     const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), snapshotOf<A>)
@@ -183,7 +186,7 @@ export class LocalCache<A, E, R> {
     fiber.addObserver((exit) => {
       cancelTimer?.()
       counts[Exit.isSuccess(exit) ? "lookups" : isCancelled ? "cancelledLookups" : "failedLookups"]++
-      counts.lookupTime += handle.now() - startedAt
+      counts.lookupTime += extension.now() - startedAt
       this.#catchUp(key)
       onExit(exit)
     })
@@ -195,21 +198,21 @@ export class LocalCache<A, E, R> {
   }
 
   readonly #host: Host<Snapshot<A>, E> = {
-    now: () => this.#parts.handle.now(),
+    now: () => this.#parts.extension.now(),
     resumedAt: () => this.#parts.resumedAt(),
     after: this.#after,
     start: this.#start,
     keep: (key, value) => {
       if (this.#isStopped) return
-      const wall = this.#parts.handle.clock.currentTimeMillisUnsafe()
+      const wall = this.#parts.extension.timing.clock.currentTimeMillisUnsafe()
       const maxAge = Math.min(this.#parts.maxAge, this.#doubts.maxAgeOf(key, wall))
       this.#values.set(key, { value, expiresAt: wall + maxAge, checked: this.#prefixes.last, slowCopies: 0 })
     },
     onIdle: (key) => void this.#pending.delete(key),
     onStuck: () => {
-      const { handle, name } = this.#parts
+      const { extension, name } = this.#parts
       const text = `a lookup of the cache ${name} is slow or stuck, so a later reader has started another one for its key`
-      handle.log.writeLimited("Info", `cache stuck ${name}`, text, { cache: name })
+      extension.log("Info", `cache stuck ${name}`, text, { cache: name })
     }
   }
 }

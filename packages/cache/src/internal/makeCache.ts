@@ -4,7 +4,6 @@
  */
 import { ChannelError, NotConnected } from "@gc/core/ChannelError"
 import { Cluster, type OptionInvalid } from "@gc/core/Cluster"
-import { cacheChannel } from "@gc/core/unstable/Features"
 import { beforeLeaving } from "@gc/core/unstable/Node"
 import { afterCommit, type Invalidate } from "@gc/core/unstable/Transactions"
 import * as Deferred from "effect/Deferred"
@@ -26,13 +25,13 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
 ): Effect.fn.Return<ClusterCache<Key, A, E>, ChannelError | OptionInvalid, Cluster | Scope.Scope | R> {
   const { capacity, maxAge } = yield* readLimits(name, options)
   const cluster = yield* Cluster
-  const handle = cluster.unstableHandle()
   const node = yield* cacheNodeOf(cluster)
-  const metrics = new CacheMetrics(handle, name)
+  const { extension } = node
+  const metrics = new CacheMetrics(extension, name)
   const { counts } = metrics
   const local = new LocalCache<A, E, R>({
     name,
-    handle,
+    extension,
     capacity,
     maxAge: Duration.toMillis(maxAge),
     lookup: options.lookup as (key: string) => Effect.Effect<A, E, R>,
@@ -74,21 +73,21 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
   }
 
   const beginUnlessClosed: Effect.Effect<void, ChannelError> = Effect.suspend(() => {
-    if (!isClosed && !node.hasEnded && handle.isRunning()) return Effect.sync(beginWrite)
+    if (!isClosed && !node.hasEnded && extension.timing.isRunning()) return Effect.sync(beginWrite)
     const detail = `cannot change the cache ${name}, because it is closed or this node has left the cluster; finish your writes before you leave`
-    return Effect.fail(new ChannelError({ channel: cacheChannel, node: "", reason: new NotConnected({ detail }) }))
+    return Effect.fail(new ChannelError({ channel: extension.channel, node: "", reason: new NotConnected({ detail }) }))
   })
 
   const invalidateNow: Invalidate<Invalidation> = (invalidations) =>
     Effect.suspend(() => {
-      const startedAt = handle.now()
+      const startedAt = extension.now()
       const ended = Deferred.makeUnsafe<void>()
       beginWrite()
       counts.waitingWrites++
       node.invalidate(name, invalidations, () => {
         counts.waitingWrites--
         counts.writes++
-        counts.waitTime += handle.now() - startedAt
+        counts.waitTime += extension.now() - startedAt
         Deferred.doneUnsafe(ended, Effect.void)
         endWrite()
       })
@@ -97,7 +96,7 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
 
   const forkWrite = (work: Effect.Effect<void>): void => {
     beginWrite()
-    handle.fork(work).addObserver(endWrite)
+    extension.fork(work).addObserver(endWrite)
   }
 
   const invalidate = afterCommit(invalidateNow, inDoubt, forkWrite, committed)

@@ -19,7 +19,7 @@ const program = Effect.gen(function* () {
       yield* Effect.forkScoped(Leader.run(job, job === "backup" ? Effect.fail("denied") : Effect.never, { settle: 0 }))
   }
   // A signal for which the process keeps running.
-  process.on("SIGHUP", () => cluster.unstableHandle().shutdown.begin())
+  process.on("SIGHUP", () => cluster.unstableInternals().shutdown.begin())
   return yield* Stream.runForEach(cluster.events, ({ _tag, member }) =>
     Effect.sync(() => process.stdout.write(`${_tag} ${member.name} ${JSON.stringify(member.metadata)}\n`))
   )

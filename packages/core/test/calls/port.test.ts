@@ -12,8 +12,9 @@ it("a port starts requests synchronously, and keeps the credit of those that wai
   const started: Array<number> = []
   // Each handler takes two seconds.
   const now = () => 2_000 * started.length
-  const node = { self: { name: "worker" }, mailboxes, now, loggedPause: 3_000, fork: Effect.runFork, senderOf: ignore }
-  const port = new Port(node, "requests", "replies")
+  const reading = { mailbox: mailboxes.open("requests"), holdOthers: (isHeld: boolean) => mailboxes.hold(isHeld) }
+  const extension = { self: { name: "worker" }, reading, now, timing: { loggedPause: 3_000 }, fork: Effect.runFork }
+  const port = new Port(extension, extension)
   port.listenWithBreaks((_, frame) => void started.push(frame[0]))
   let released = 0
   const origin = { release: (bytes: number) => (released += bytes / (size + frameCost)) }

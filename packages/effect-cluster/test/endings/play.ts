@@ -169,7 +169,7 @@ const playOut = Effect.fnUntraced(function* (
     const span = { fault: "stop" as const, node: process.host, from: now(), to: Infinity }
     history.faults.push(span)
     process.state = "stopping"
-    if (situation.knowsSignals) process.node.cluster.unstableHandle().shutdown.begin()
+    if (situation.knowsSignals) process.node.cluster.unstableInternals().shutdown.begin()
     leave(process, "stop")
     yield* Scope.close(process.callers, Exit.void)
     yield* Effect.exit(Scope.close(process.layers, Exit.void))

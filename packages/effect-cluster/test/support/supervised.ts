@@ -66,7 +66,8 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
     })
 
   /** Lets a server get a signal, on which it doesn't get as far as leaving. */
-  const signal = (host: string) => Effect.sync(() => servers.get(host)?.node.cluster.unstableHandle().shutdown.begin())
+  const signal = (host: string) =>
+    Effect.sync(() => servers.get(host)?.node.cluster.unstableInternals().shutdown.begin())
 
   /** Makes a server stop after an uncaught exception. The other servers see that exception too, because they share this process. */
   const throwUncaught = (host: string, { node }: Server) =>

@@ -25,8 +25,10 @@ import { Cluster, OptionInvalid } from "@gc/core/Cluster"
 import type { Entry } from "@gc/core/Presence"
 import { type Calls, callsOf, outcome, prefix, type Served } from "@gc/core/unstable/Calls"
 import { openPresence } from "@gc/core/unstable/Features"
-import { BackgroundWork, beforeLeaving, startWaitingCalls } from "@gc/core/unstable/Node"
+import { Entropy } from "@gc/core/unstable/Machine"
+import { BackgroundWork, beforeLeaving } from "@gc/core/unstable/Node"
 import { clip } from "@gc/core/unstable/Safeguards"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
@@ -64,8 +66,8 @@ export const openEngine = Effect.fnUntraced(function* (
   const fullName = `registry.${name}`
   const served = prefix + fullName
   const cluster = yield* Cluster
-  const { count, fork, log, nonce, now, shutdown } = cluster.unstableHandle()
   const calls = yield* callsOf(cluster)
+  const { context, fork, log, now, shutdown, tools } = calls.node
   const { opened, publications, view } = yield* openPresence(fullName, Schema.Int)
 
   const holders = new Holders()
@@ -77,8 +79,8 @@ export const openEngine = Effect.fnUntraced(function* (
   }
   const clock = new SharedClock(now)
   const holds = new Holds(publications, (node) => calls.instanceOf(node) === undefined)
-  const session = nonce().subarray(0, 8).toHex()
-  const lines = new Lines({ calls, name: served, session, holderOf, fork, count })
+  const session = Context.get(context, Entropy).bytes(32).subarray(0, 8).toHex()
+  const lines = new Lines({ calls, name: served, session, holderOf, fork, count: tools.count })
 
   const onRequest = (call: Served, body: Uint8Array): void => {
     const end = body.indexOf(0x0a)
@@ -116,13 +118,13 @@ export const openEngine = Effect.fnUntraced(function* (
   })
   yield* Effect.addFinalizer(() => Effect.sync(close))
   const background =
-    shared ?? new BackgroundWork(shutdown, (text) => log.warn(`kept ${fullName}`, text, { registry: name }))
+    shared ?? new BackgroundWork(shutdown, (text) => log("Warn", `kept ${fullName}`, text, { registry: name }))
   if (shared === undefined) yield* Effect.addFinalizer(() => Effect.sync(() => background.close()))
 
   const retire = Effect.suspend(() => holds.retire())
   // The holds end first, so that their connections move, and this node's own calls find them there.
   const finish = Effect.suspend(() => {
-    startWaitingCalls(cluster)
+    calls.startWaiting()
     const first = Effect.all([retire, kept, lines.finished], { concurrency: "unbounded", discard: true })
     // As with other calls, those that the app has made in the meantime get one more wait.
     return Effect.andThen(first, lines.finished)

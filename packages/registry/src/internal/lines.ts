@@ -344,8 +344,8 @@ export class Lines {
   /** Whether a holder understands streams. If it doesn't, the stream fails, and if there is no link to tell by, it waits. */
   #canStream(ticket: Ticket, holder: Holder): boolean {
     const { node } = holder
-    const { hasCapability, self } = this.#parts.calls.handle
-    const canStream = node === self.name || hasCapability(node, "keyStreams")
+    const { links, self } = this.#parts.calls.node
+    const canStream = node === self.name || links.hasCapability(node, "keyStreams")
     if (canStream === undefined) {
       ticket.line.found = undefined
       this.#pause(ticket.line, holder)

@@ -122,7 +122,7 @@ export class Lookups<A extends Keyed> {
   describe(): string | undefined {
     const round = this.#round
     const awaited = round === undefined ? [] : this.#others.filter((node) => !this.#hasAnswered(round, node))
-    const { hasCapability } = this.#parts.calls.handle
+    const { hasCapability } = this.#parts.calls.node.links
     const names = awaited.map((node) =>
       hasCapability(node, "keyStreams") === false ? `${node}, which runs an older release of gc` : node
     )
@@ -136,8 +136,8 @@ export class Lookups<A extends Keyed> {
   }
 
   get #others(): ReadonlyArray<string> {
-    const { handle, members } = this.#parts.calls
-    return members().filter((node) => node !== handle.self.name)
+    const { calls } = this.#parts
+    return calls.members().filter((node) => node !== calls.node.self.name)
   }
 
   #schedule(): void {
@@ -153,7 +153,7 @@ export class Lookups<A extends Keyed> {
     const batches = batchesOf(this.#next, calls.maxMessageSize - overhead)
     this.#next.clear()
     // A confirmation from this very millisecond may be older than the round.
-    const since = calls.handle.now() + 1
+    const since = calls.node.now() + 1
     this.#round = { batches, since, found: new Set(), onEnd: onRound(), timer: undefined }
     this.#poll(this.#round, 1)
   }
@@ -164,12 +164,16 @@ export class Lookups<A extends Keyed> {
     this.#endIfAnswered(round)
     if (this.#round !== round) return
     const again = Effect.map(Effect.sleep(delay), () => this.#poll(round, Math.min(1.5 * delay, maxDelay)))
-    round.timer = this.#parts.calls.handle.fork(again)
+    round.timer = this.#parts.calls.node.fork(again)
   }
 
   #ask(round: Round<A>, node: string): void {
     const { calls, name } = this.#parts
-    const { hasConfirmed, hasCapability, now } = calls.handle
+    const {
+      now,
+      links: { hasCapability },
+      timing: { hasConfirmed }
+    } = calls.node
     if (this.#hasAnswered(round, node)) return
     if (calls.serversOf(name).includes(node as NodeName)) {
       if (hasCapability(node, "keyStreams") !== true) return
@@ -207,8 +211,8 @@ export class Lookups<A extends Keyed> {
   #endIfAnswered(round: Round<A>): void {
     if (this.#round !== round || !this.#others.every((node) => this.#hasAnswered(round, node))) return
     // A node that is still meeting the members doesn't know whom else to ask.
-    const { isJoining, now } = this.#parts.calls.handle
-    if (isJoining(Math.max(round.since, now() - listTimeout))) return
+    const { now, timing } = this.#parts.calls.node
+    if (timing.isJoining(Math.max(round.since, now() - listTimeout))) return
     const { batches, found, onEnd, timer } = round
     this.#round = undefined
     timer?.interruptUnsafe()

@@ -54,7 +54,7 @@ export const makeRegistry = Effect.fnUntraced(function* (
     yields: yields === undefined ? plainJson : codecOf(yields),
     error: codecOf(error ?? Schema.Never)
   }
-  const { count, shutdown } = (yield* Cluster).unstableHandle()
+  const { shutdown, tools } = (yield* Cluster).unstableInternals()
   const engine = yield* openEngine(name)
   const { calls, fullName, lines } = engine
   const { maxMessageSize } = calls
@@ -129,7 +129,7 @@ export const makeRegistry = Effect.fnUntraced(function* (
     Effect.sync(() => void (ticket.isOpen && lines.cancel(ticket)))
 
   const timeOut = (ticket: Ticket, hasAnswer: boolean): Effect.Effect<never, RegistryError> => {
-    count("calls_timeout")
+    tools.count("calls_timeout")
     const problem = lines.cancel(ticket, true)
     return fail(ticket.line.key, { ...problem, mayHaveRun: problem.mayHaveRun || hasAnswer })
   }

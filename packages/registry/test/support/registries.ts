@@ -13,12 +13,18 @@ export const openOn = <A, E>(node: TestNodes.TestNode, open: Effect.Effect<A, E,
 
 /** The same node, for features that are to see a clock which is `offset` milliseconds ahead. */
 export const withClock = (cluster: Service, offset: () => number): Service => {
-  const handle = cluster.unstableHandle()
-  const skewed = {
-    ...handle,
-    now: () => handle.now() + offset(),
-    hasConfirmed: (node: string, since: number) => handle.hasConfirmed(node, since - offset()),
-    isJoining: (since: number) => handle.isJoining(since - offset())
+  const internals = cluster.unstableInternals()
+  const extend: typeof internals.extend = (declaration) => {
+    const extension = internals.extend(declaration)
+    if (extension === undefined) return undefined
+    const { hasConfirmed, isJoining } = extension.timing
+    const timing = {
+      ...extension.timing,
+      hasConfirmed: (node: string, since: number) => hasConfirmed(node, since - offset()),
+      isJoining: (since: number) => isJoining(since - offset())
+    }
+    return { ...extension, now: () => extension.now() + offset(), timing }
   }
-  return { ...cluster, unstableHandle: () => skewed }
+  const skewed = { ...internals, extend }
+  return { ...cluster, unstableInternals: () => skewed }
 }

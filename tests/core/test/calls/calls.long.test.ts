@@ -197,7 +197,7 @@ describe("leave", () => {
       const nodes = yield* world.startAll(["a", "b"])
       yield* until("a link", allSee(nodes, ["a", "b"]))
       const [a] = nodes
-      const channel = yield* a!.cluster.unstableHandle().openChannel("c")
+      const channel = yield* a!.cluster.unstableInternals().channels.open("c")
       yield* world.network.pause("b")
       const sending = yield* Effect.forkChild(channel.send(name("b@b"), new Uint8Array(1_000_000)))
       yield* TestClock.adjust("100 millis")

@@ -434,7 +434,7 @@ describe("Channel.Service", () => {
       const { nodes } = yield* TestNodes.make(["a"])
       const [lines, read]: [Array<string>, Array<number>] = [[], []]
       const scope = yield* Scope.make()
-      yield* Scope.provide(nodes.a.cluster.unstableHandle().openChannel("audit"), scope)
+      yield* Scope.provide(nodes.a.cluster.unstableInternals().channels.open("audit"), scope)
       const handler = Audit.layerHandler(({ message }) => Effect.sync(() => read.push(message.id)))
       const audit = Context.get(yield* build(nodes.a, Layer.provideMerge(handler, Audit.layer), lines), Audit)
       yield* Scope.close(scope, Exit.void)

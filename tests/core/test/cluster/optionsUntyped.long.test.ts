@@ -191,7 +191,7 @@ describe("a wrong call in a program without type checks", () => {
     Effect.gen(function* () {
       const cluster = yield* joined({})
       for (const name of [42, undefined, "\ud800", Symbol("x")]) {
-        const { reason } = yield* Effect.flip(cluster.unstableHandle().openChannel(name as never))
+        const { reason } = yield* Effect.flip(cluster.unstableInternals().channels.open(name as never))
         assert.strictEqual(reason._tag, "ChannelUnavailable")
         assert.include(reason.message, "a well-formed string of 1 to ")
       }
@@ -202,7 +202,7 @@ describe("a wrong call in a program without type checks", () => {
     Effect.gen(function* () {
       const cluster = yield* joined({})
       const { self } = cluster
-      const channel = yield* cluster.unstableHandle().openChannel("c")
+      const channel = yield* cluster.unstableInternals().channels.open("c")
       const given: ReadonlyArray<(channel: ByteChannel, value: never) => ReturnType<ByteChannel["send"]>> = [
         ({ send }, value) => send(self.name, value),
         ({ sendAll }, value) => sendAll(NodeName.make("b@b"), [value]),

@@ -11,7 +11,7 @@ const deploy = Effect.fnUntraced(function* (drainTimeout?: `${number} seconds`) 
   const world = yield* scheduling("2027-05-12T12:00:10Z", 1, drainTimeout)
   const story: Array<string> = []
   const note = (text: string) => Effect.sync(() => void story.push(text))
-  const signal = (host: Host) => Effect.sync(() => world.nodes[host].cluster.unstableHandle().shutdown.begin())
+  const signal = (host: Host) => Effect.sync(() => world.nodes[host].cluster.unstableInternals().shutdown.begin())
   const passUntil = (time: string) => world.pass((Date.parse(`2027-05-12T${time}Z`) - world.now()) / 1_000)
   const schedules = Effect.fnUntraced(function* (
     hosts: ReadonlyArray<Host>,

@@ -34,8 +34,8 @@ describe("opening a presence", () => {
     Effect.gen(function* () {
       const { cluster } = yield* alone
       assert.include(
-        yield* messageOf(cluster.unstableHandle().openChannel("gc/presence/x")),
-        "gc reserves this channel for a presence"
+        yield* messageOf(cluster.unstableInternals().channels.open("gc/presence/x")),
+        "gc reserves the channels whose names start with"
       )
     })
   )

@@ -41,7 +41,7 @@ export const supervised = Effect.fnUntraced(function* (
     })
   /** Lets a server get a signal, on which it doesn't get as far as leaving. */
   const signal = (host: string): Effect.Effect<void> =>
-    Effect.sync(() => up.get(host)?.cluster.unstableHandle().shutdown.begin())
+    Effect.sync(() => up.get(host)?.cluster.unstableInternals().shutdown.begin())
   const launch = (host: string, node: TestNodes.TestNode): Effect.Effect<unknown, unknown, Scope.Scope> => {
     up.set(host, node)
     crashed.delete(host)

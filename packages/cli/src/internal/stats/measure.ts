@@ -1,5 +1,5 @@
 import type { Member } from "@gc/core/Member"
-import type { Observer } from "@gc/core/Observer"
+import type { Activity, Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import { type Figures, History } from "@gc/ui/unstable/Rates"
 import * as Cause from "effect/Cause"
@@ -7,6 +7,7 @@ import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Semaphore from "effect/Semaphore"
 import * as Stream from "effect/Stream"
+import { type ExtensionRow, extensionRows } from "./extensions.ts"
 
 /** Reports come 2 seconds apart, so three of them cover 4 seconds. */
 const reportsPerNode = 3
@@ -30,6 +31,7 @@ const notAsked = "there was no time left to ask it, because other nodes did not 
 export interface Measured {
   readonly members: ReadonlyArray<Member>
   readonly figures: Figures
+  readonly extensions: ReadonlyArray<ExtensionRow>
   /** Why the figures leave out a member, by its name. */
   readonly reasons: ReadonlyMap<string, string>
 }
@@ -46,6 +48,7 @@ export const measure = Effect.fnUntraced(function* (
   // All reports count as current, however long the slowest node takes.
   const history = new History()
   const now = 0
+  const latest = new Map<string, Activity>()
   const startedAt = yield* Clock.currentTimeMillis
   const dials = yield* Semaphore.make(maxDials)
   const open = Effect.fnUntraced(function* (peer: Peer) {
@@ -70,7 +73,12 @@ export const measure = Effect.fnUntraced(function* (
       yield* events.pipe(
         Stream.filter((event) => event._tag === "Activity"),
         Stream.take(reportsPerNode),
-        Stream.runForEach((event) => Effect.sync(() => history.add(member, event, now))),
+        Stream.runForEach((event) =>
+          Effect.sync(() => {
+            latest.set(member.name, event)
+            history.add(member, event, now)
+          })
+        ),
         Effect.timeoutOption(reportTimeout)
       )
       return tooLate
@@ -95,5 +103,10 @@ export const measure = Effect.fnUntraced(function* (
     reasons.set(name, reason)
     if (reason === tooLate || reason === tooSlow) overdue.set(name, waited)
   }
-  return { members, figures: history.figuresOf(members, now, overdue), reasons }
+  return {
+    members,
+    figures: history.figuresOf(members, now, overdue),
+    extensions: extensionRows(latest.values()),
+    reasons
+  }
 })

@@ -34,7 +34,7 @@ const ageOf = (millis: number): string => {
 
 /** In JSON, an unknown figure is `null` rather than missing. */
 const recordOf = (
-  kind: "node" | "missing" | "call" | "topics" | "cache" | "job" | "problem",
+  kind: "node" | "missing" | "call" | "topics" | "cache" | "extension" | "job" | "problem",
   fields: object
 ): object => ({
   kind,
@@ -97,7 +97,7 @@ const hintOf = ({ members, reasons }: Measured): string => {
   return [`the rates leave out ${reasons.size} of ${members.length} nodes:`, ...lines, ...rest].join("\n")
 }
 
-/** Lists the nodes, missing peers, calls, topics, caches and jobs of a cluster, followed by its problems. */
+/** Lists the nodes, missing peers, calls, topics, caches, extensions and jobs of a cluster, followed by its problems. */
 export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, now: number): Listing => {
   const { caches, calls, problems, topics } = measured.figures
   const labelOf = labelsOf(measured)
@@ -132,6 +132,10 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
         String(failedLookups ?? "?"),
         String(waitingWrites ?? "?")
       ])
+    ],
+    [
+      ["EXTENSION", "FIGURE", "NODES", "TOTAL"],
+      measured.extensions.map((row) => [row.name, row.figure, String(row.nodes), String(Number(row.total.toFixed(3)))])
     ]
   ]
   return {
@@ -141,6 +145,7 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
       ...calls.map((row) => recordOf("call", row)),
       ...topics.map((row) => recordOf("topics", row)),
       ...caches.map((row) => recordOf("cache", row)),
+      ...measured.extensions.map((row) => recordOf("extension", row)),
       ...jobs.records.map((job) => recordOf("job", job)),
       ...problems.map((problem) => recordOfProblem(problem, labelOf))
     ],

@@ -1,5 +1,6 @@
 import { counter } from "../../metrics/NodeMetric.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
+import type { CallCounts } from "./callCounts.ts"
 
 const outcomes = ["answered", "failed", "cancelled", "unserved"] as const
 
@@ -66,12 +67,12 @@ export class Tally {
 
 /** Counts calls in plain fields, because updating a metric costs more than a call. */
 export class CallMetrics {
-  readonly #handle: NodeHandle
+  readonly #node: FeatureNode
   readonly #rows = new Map<string, { readonly now: Tally; readonly reported: Tally }>()
 
-  constructor(handle: NodeHandle, isServed: (name: string) => boolean) {
-    this.#handle = handle
-    handle.counters.calls = () =>
+  constructor(node: FeatureNode, isServed: (name: string) => boolean) {
+    this.#node = node
+    node.tools.addRows("calls", (): ReadonlyArray<CallCounts> =>
       Array.from(this.#rows, ([name, { now }]) => {
         const { answered, cancelled, failed, running, unserved } = now
         const time = Math.round(now.time * 1_000) / 1_000
@@ -87,6 +88,7 @@ export class CallMetrics {
           ...(now.notHeld > 0 && { notHeld: now.notHeld })
         }
       })
+    )
   }
 
   tallyOf(given: string): Tally {
@@ -94,26 +96,26 @@ export class CallMetrics {
     let row = this.#rows.get(name)
     if (row === undefined) {
       this.#rows.set(name, (row = { now: new Tally(), reported: new Tally() }))
-      for (const metric of [calls, seconds]) metric.start(this.#handle.context, { name })
+      for (const metric of [calls, seconds]) metric.start(this.#node.context, { name })
     }
     return row.now
   }
 
   #logFailure(name: string, outcome: keyof typeof failureTexts, tally: Tally): void {
-    const { log } = this.#handle
+    const { log } = this.#node
     if (outcome === "failed" && tally.mismatch !== undefined) {
       const text = `rejected a call to ${name}, because it does not match the schema on this node; use compatible schemas on both nodes`
-      log.warn(`mismatch ${name}`, text, tally.mismatch)
+      log("Warn", `mismatch ${name}`, text, tally.mismatch)
       tally.mismatch = undefined
     } else
-      log.writeLimited(failureLevelOf(name), `${outcome} ${name}`, `a call to ${name} ${failureTexts[outcome]}`, {
+      log(failureLevelOf(name), `${outcome} ${name}`, `a call to ${name} ${failureTexts[outcome]}`, {
         total: tally[outcome]
       })
   }
 
   /** Copies the totals to the metrics, and logs new failures. It runs each second, and when the node ends. */
   report(): void {
-    const { context } = this.#handle
+    const { context } = this.#node
     for (const [name, { now, reported }] of this.#rows) {
       now.recent = 0
       for (const outcome of outcomes) {

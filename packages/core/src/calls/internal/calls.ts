@@ -25,7 +25,7 @@ import type { ChannelError } from "../../cluster/ChannelError.ts"
 import type { Service } from "../../cluster/Cluster.ts"
 import { makeCalls } from "./makeCalls.ts"
 import type { Served } from "./served.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode, OwnExtension } from "../../cluster/internal/extension/privateParts.ts"
 import { perNode } from "../../cluster/internal/perNode.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { Call } from "../protocol/call.ts"
@@ -52,7 +52,7 @@ export interface Serving {
 /** Makes and serves calls between this node and the other members. A node can also call itself. */
 export interface Calls {
   /** The node that this engine belongs to. */
-  readonly handle: NodeHandle
+  readonly node: FeatureNode & Pick<OwnExtension, "isOpen" | "links">
   /** The size of the largest frame that this node sends, in bytes. */
   readonly maxMessageSize: number
   /** Starts a call. If the call fails immediately, its `onFailure` runs before `start` returns. */
@@ -78,6 +78,8 @@ export interface Calls {
   ) => Effect.Effect<Serving, ChannelError, Scope.Scope>
   /** Counts a call to a key that nobody holds. That is no failure, because the holder may simply be offline. */
   readonly countNotHeld: (name: string) => void
+  /** Starts the requests that are waiting during a break. Servers do that as they stop. */
+  readonly startWaiting: () => void
   /** Returns the names of all members that are neither down nor have left, including this node. */
   readonly members: () => ReadonlyArray<string>
   /** Returns the members that currently serve a name, in sorted order. */
@@ -104,7 +106,7 @@ const stateOf = perNode<{ calls?: Calls }>(() => ({}))
  * with the node.
  */
 export const callsOf = (cluster: Service): Effect.Effect<Calls> =>
-  Effect.sync(() => {
-    const handle = cluster.unstableHandle()
-    return (stateOf(handle).calls ??= makeCalls(cluster, handle))
-  })
+  Effect.sync(() => (stateOf(cluster).calls ??= makeCalls(cluster)))
+
+/** Starts the requests that are waiting during a break. Only handlers that stop before their server need this. */
+export const startWaitingCalls = (cluster: Service): void => stateOf(cluster).calls?.startWaiting()

@@ -1,5 +1,7 @@
-import type { MemberEvent, MemberView } from "../../protocol/node/base/inputsAndOutputs.ts"
-import { isStopping, keysOfKind, ownKeys, ownValue, serverValue } from "../../protocol/wire/ownKeys.ts"
+import type { MemberChange } from "../../cluster/internal/types/extension.ts"
+import type { Member } from "../../nodes/Member.ts"
+import { keysOfKind, ownValue } from "../../protocol/wire/ownKeys.ts"
+import { callEntries, listEntry, serverValue } from "../protocol/names.ts"
 
 interface Servers {
   readonly all: ReadonlyArray<string>
@@ -17,26 +19,23 @@ interface Sample {
 /** The maximum number of served names that an error message lists as examples. */
 export const maxSamples = 3
 
-const kindsOfCalls = [ownKeys.procedure, ownKeys.group, ownKeys.nameList]
-
 /** Whether a member serves anything. Only then can we be sure that it reads the frames of calls, and doesn't warn of them. */
-export const hasCalls = ({ metadata }: MemberView): boolean =>
-  kindsOfCalls.some((kind) => keysOfKind(metadata, kind).length > 0)
+export const hasCalls = ({ metadata }: Member): boolean =>
+  callEntries.some((kind) => keysOfKind(metadata, kind).length > 0)
 
 /**
  * Tracks the live members and the names that each serves. A member publishes those as metadata keys, or in a separate
  * list if they don't all fit into its metadata.
  */
 export class Members {
-  readonly #members = new Map<string, MemberView>()
+  readonly #members = new Map<string, Member>()
   /** A cache for `serversOf`, which is cleared whenever a member or its names change. */
   readonly #servers = new Map<string, Servers>()
   readonly #lists = new Map<string, ReadonlySet<string>>()
   /** A cache for `samplesOf`, which is cleared whenever a member or its names change. */
   readonly #samples = new Map<string, ReadonlyArray<Sample>>()
 
-  apply({ _tag, member }: MemberEvent): void {
-    if (_tag === "NameConflict" || _tag === "Removed") return
+  apply({ _tag, member }: MemberChange): void {
     this.#servers.clear()
     this.#samples.clear()
     if (_tag === "Down" || _tag === "Left") this.#members.delete(member.name)
@@ -46,7 +45,7 @@ export class Members {
 
   /** Returns the revision of a member's separate list of served names, or `undefined` if all fit into its metadata. */
   listRevision(node: string): string | undefined {
-    return ownValue(this.#members.get(node)?.metadata ?? {}, ownKeys.nameList)
+    return ownValue(this.#members.get(node)?.metadata ?? {}, listEntry)
   }
 
   /** Sets the names in a member's separate list. */
@@ -57,12 +56,12 @@ export class Members {
   }
 
   /** Checks whether a member serves a name. */
-  serves({ metadata, name: node }: MemberView, name: string): boolean {
+  serves({ metadata, name: node }: Member, name: string): boolean {
     const value = Object.hasOwn(metadata, name) ? metadata[name] : undefined
     return (value !== undefined && serverValue.test(value)) || this.#lists.get(node)?.has(name) === true
   }
 
-  get(node: string): MemberView | undefined {
+  get(node: string): Member | undefined {
     return this.#members.get(node)
   }
 
@@ -71,7 +70,7 @@ export class Members {
   }
 
   /** Returns the members that are known to read the replies to calls, because they serve a name themselves. */
-  get withCalls(): ReadonlyArray<MemberView> {
+  get withCalls(): ReadonlyArray<Member> {
     return [...this.#members.values()].filter(hasCalls)
   }
 
@@ -80,9 +79,9 @@ export class Members {
     const known = this.#servers.get(name)
     if (known !== undefined) return known
     const serving = [...this.#members.values()].filter((member) => this.serves(member, name))
-    const names = (members: ReadonlyArray<MemberView>) => members.map((member) => member.name).toSorted()
-    const alive = serving.filter(({ state }) => state === "alive")
-    const staying = alive.filter(({ metadata }) => !isStopping(metadata))
+    const names = (members: ReadonlyArray<Member>) => members.map((member) => member.name).toSorted()
+    const alive = serving.filter(({ state }) => state === "alive" || state === "stopping")
+    const staying = alive.filter(({ state }) => state === "alive")
     const servers = { all: names(serving), alive: names(alive), staying: names(staying) }
     if (serving.length > 0) this.#servers.set(name, servers)
     return servers

@@ -3,14 +3,14 @@
  * explains the error of calling one as the other (GC/1 section 11.2).
  */
 import type { Calls } from "./calls.ts"
-import { ownKeys } from "../../protocol/wire/ownKeys.ts"
+import { groupEntry, procedureEntry } from "../protocol/names.ts"
 import { maxSamples } from "./members.ts"
 
 /** The prefix of the metadata key under which a procedure is published. */
-export const prefix: string = ownKeys.procedure.key
+export const prefix: string = procedureEntry.key
 
 /** The prefix of the metadata key under which a group of `@gc/rpc` is published. */
-export const groupPrefix: string = ownKeys.group.key
+export const groupPrefix: string = groupEntry.key
 
 /** Checks the name of a procedure. With its prefix, it has to fit into the 64 characters of a key. */
 export const isProcedureName = (name: unknown): boolean =>

@@ -1,14 +1,14 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type { NodeHandle } from "./nodeHandle.ts"
+import type { FeatureNode } from "./extension/privateParts.ts"
 import { ConsumerOwner } from "./channel/intakes.ts"
 
 /** The key under which a channel or a set of topics has its node. A `layerHandler` only requires that service, and not the cluster. */
 const ownNode = Symbol("node")
 
 /** Records the node of a service, and returns that service. */
-export const belongingTo = <Service extends object>(handle: NodeHandle, service: Service): Service =>
-  Object.defineProperty(service, ownNode, { value: handle })
+export const belongingTo = <Service extends object>(node: FeatureNode, service: Service): Service =>
+  Object.defineProperty(service, ownNode, { value: node })
 
 /** Runs the loop of a `layerHandler` until the scope closes. It then gets the time to finish its messages first. */
 export const forkReader = <R>(
@@ -18,9 +18,9 @@ export const forkReader = <R>(
   Effect.gen(function* () {
     const owner = {}
     // A test may provide a service of its own, which has no node.
-    const handle = (service as { readonly [ownNode]?: NodeHandle })[ownNode]
+    const node = (service as { readonly [ownNode]?: FeatureNode })[ownNode]
     yield* Effect.forkScoped(Effect.provideService(read, ConsumerOwner, owner), { startImmediately: true })
-    if (handle === undefined) return
-    handle.shutdown.startReaders(owner)
-    yield* Effect.addFinalizer(() => handle.shutdown.finishReaders(owner))
+    if (node === undefined) return
+    node.shutdown.startReaders(owner)
+    yield* Effect.addFinalizer(() => node.shutdown.finishReaders(owner))
   })

@@ -1,4 +1,3 @@
-import type { NodeHandle } from "./nodeHandle.ts"
 import { perNode } from "./perNode.ts"
 
 /** How far a node has got with its start. */
@@ -15,7 +14,7 @@ interface NodeStart {
   stage: "new" | "working" | "ready"
 }
 
-export const startOf: (handle: NodeHandle) => NodeStart = perNode(() => ({
+export const startOf = perNode<NodeStart>(() => ({
   hasWaited: false,
   hasMet: false,
   stage: "new"

@@ -1,15 +1,12 @@
-import type { NodeHandle } from "./nodeHandle.ts"
+import type { LocalNode } from "../../nodes/LocalNode.ts"
 
 /**
  * Declares the state that a feature keeps for each node, and returns the function that gets it. The state is created when it is
  * first used, and lasts as long as its node. A memoised layer wouldn't do, because an app can be in several clusters.
  */
-export const perNode =
-  <State extends object>(make: () => State): ((handle: NodeHandle) => State) =>
-  ({ states }) => {
-    const known = states.get(make) as State | undefined
-    if (known !== undefined) return known
-    const state = make()
-    states.set(make, state)
-    return state
-  }
+export const perNode = <State extends object, Node extends { readonly self: LocalNode } = { readonly self: LocalNode }>(
+  make: (node: Node) => State
+): ((node: Node) => State) => {
+  const states = new WeakMap<LocalNode, State>()
+  return (node) => states.getOrInsertComputed(node.self, () => make(node))
+}

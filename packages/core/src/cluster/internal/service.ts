@@ -16,7 +16,7 @@ import type { MessageGap } from "./types/messageGap.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { Peer } from "../../nodes/Peer.ts"
 import type { PeerStatus } from "./types/peerStatus.ts"
-import type { NodeHandle } from "./nodeHandle.ts"
+import type { NodeInternals } from "./extension/privateParts.ts"
 
 /**
  * Lets you list and watch the members of the cluster that your node has joined, inspect its links, and leave it. Get it
@@ -133,11 +133,11 @@ export interface Service {
    */
   readonly messageGaps: Stream.Stream<MessageGap>
   /**
-   * Returns what gc's own features need of the node. It is a function so that logging a cluster doesn't print all of that.
+   * Returns what gc's own packages need of the node. It is a function so that logging a cluster doesn't print all of that.
    *
    * @hidden
    */
-  readonly unstableHandle: () => NodeHandle
+  readonly unstableInternals: () => NodeInternals
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Service } from "../../cluster/Cluster.ts"
 import { isLockedOut } from "../../cluster/internal/nodeReadiness.ts"
 import { startOf } from "../../cluster/internal/nodeStart.ts"
 import type { Member } from "../../nodes/Member.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { haveConfirmed } from "./participants.ts"
 
 /** The longest time for which a new candidate waits for its node to connect to the other members, in milliseconds. */
@@ -21,7 +21,7 @@ const listTimeout = 2_000
  * is locked out by its cookie.
  */
 export class Arrival {
-  readonly #handle: NodeHandle
+  readonly #node: FeatureNode
   readonly #settle: number
   readonly #startedAt: number
   #isOver = false
@@ -32,10 +32,10 @@ export class Arrival {
   /** Whether the node was locked out at the last check. No event says when that ends. */
   isLockedOut = false
 
-  constructor(handle: NodeHandle, settle: number) {
-    this.#handle = handle
+  constructor(node: FeatureNode, settle: number) {
+    this.#node = node
     this.#settle = settle
-    this.#startedAt = handle.now()
+    this.#startedAt = node.now()
   }
 
   get lacksAnswers(): boolean {
@@ -44,11 +44,11 @@ export class Arrival {
 
   /** Updates `isLockedOut`, and warns when it begins to hold the job back. */
   checkCookie(cluster: Service, job: string): Effect.Effect<void> {
-    const isExempt = this.#isOver || this.isSettling || startOf(this.#handle).stage !== "new"
+    const isExempt = this.#isOver || this.isSettling || startOf(this.#node).stage !== "new"
     return Effect.map(isExempt ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
       if (isLocked && !this.isLockedOut) {
         const text = `the job ${job} is not starting, because this node has no members and a peer refuses its cookie; give all nodes the same cookie, or give separate clusters different names`
-        this.#handle.log.warn(`locked out ${job}`, text, { job })
+        this.#node.log("Warn", `locked out ${job}`, text, { job })
       }
       this.isLockedOut = isLocked
     })
@@ -57,10 +57,10 @@ export class Arrival {
   /** Whether the node is still connecting to peers, one of which may be the leader. */
   lacksPeers(): boolean {
     if (this.#isOver || this.#settle <= 0) return false
-    const now = this.#handle.now()
+    const now = this.#node.now()
     // Wait a limited time for a link's list of peers. A link from before this candidacy isn't waited for at all.
     const since = Math.max(this.#startedAt, now - Math.min(this.#settle, listTimeout))
-    return now < this.#startedAt + joinTimeout && this.#handle.isJoining(since)
+    return now < this.#startedAt + joinTimeout && this.#node.timing.isJoining(since)
   }
 
   /**
@@ -68,17 +68,17 @@ export class Arrival {
    * `settle` to arrive. Their answers usually cause no extra delay if they are asked halfway through.
    */
   onHalfway(): void {
-    if (!this.#isOver && this.#settle > 0) this.#unsureSince = this.#handle.now()
+    if (!this.#isOver && this.#settle > 0) this.#unsureSince = this.#node.now()
   }
 
   /** Pings the members that have yet to confirm their metadata. */
   ask(members: ReadonlyArray<Member>): void {
     if (this.#unsureSince === undefined) return
-    if (haveConfirmed(this.#handle, members, this.#unsureSince)) this.#unsureSince = undefined
+    if (haveConfirmed(this.#node, members, this.#unsureSince)) this.#unsureSince = undefined
   }
 
   end(): void {
-    const start = startOf(this.#handle)
+    const start = startOf(this.#node)
     if (this.#settle > 0 && start.stage === "new") start.stage = "working"
     this.#isOver = true
     this.#unsureSince = undefined

@@ -3,7 +3,7 @@
  * still sees their last run, and their counters continue if they start again.
  */
 import { removeSeries } from "../../metrics/internal/metricNode.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { jobsOn } from "./nodeJobs.ts"
 
 /** The maximum number of ended jobs whose metrics a node keeps. */
@@ -11,12 +11,12 @@ const maxEnded = 64
 
 const isOfJobs = (metric: string): boolean => /^gc_(job|schedule)_/.test(metric)
 
-export const onJobStarted = (handle: NodeHandle, name: string): void => void jobsOn(handle).ended.delete(name)
+export const onJobStarted = (node: FeatureNode, name: string): void => void jobsOn(node).ended.delete(name)
 
-export const onJobEnded = (handle: NodeHandle, name: string): void => {
-  const names = jobsOn(handle).ended.add(name)
+export const onJobEnded = (node: FeatureNode, name: string): void => {
+  const names = jobsOn(node).ended.add(name)
   if (names.size <= maxEnded) return
   const [oldest = name] = names
   names.delete(oldest)
-  removeSeries(handle.context, isOfJobs, { name: oldest })
+  removeSeries(node.context, isOfJobs, { name: oldest })
 }

@@ -2,7 +2,7 @@
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { removeSeries } from "../../metrics/internal/metricNode.ts"
 import { gauge } from "../../metrics/NodeMetric.ts"
 import { jobsOn } from "./nodeJobs.ts"
@@ -21,38 +21,37 @@ const maxFailing = 64
 export interface Failure {
   /** The time of the error, in milliseconds since 1970. */
   readonly at: number
+  /** Whether it is shown until something ends it, as the failed run of a schedule is. */
+  readonly isLasting: boolean
   /** The fiber that ends the report, when its time is up or its node stops. */
   timer?: Fiber.Fiber<void>
 }
 
-const forget = (handle: NodeHandle, name: string): void => {
-  handle.setFailing(name, 0)
-  if (jobsOn(handle).failing.delete(name)) removeSeries(handle.context, (each) => each === metric, { name })
+const forget = (node: FeatureNode, name: string): void => {
+  if (jobsOn(node).failing.delete(name)) removeSeries(node.context, (each) => each === metric, { name })
 }
 
 /** Stops showing a job as failing. */
-export const clearFailure = (handle: NodeHandle, name: string): void => {
-  jobsOn(handle).failing.get(name)?.timer?.interruptUnsafe()
-  forget(handle, name)
+export const clearFailure = (node: FeatureNode, name: string): void => {
+  jobsOn(node).failing.get(name)?.timer?.interruptUnsafe()
+  forget(node, name)
 }
 
 /** Shows a job as failing for this many milliseconds, in place of any earlier time. `at` is the time of the error. */
 export const reportFailure = (
-  handle: NodeHandle,
+  node: FeatureNode,
   name: string,
   millis: number,
-  at: number = Math.floor(handle.clock.currentTimeMillisUnsafe())
+  at: number = Math.floor(node.timing.clock.currentTimeMillisUnsafe())
 ): void => {
-  const jobs = jobsOn(handle).failing
-  handle.counters.jobFailures = () => Array.from(jobs, ([job, { at }]) => ({ name: job, at }))
-  clearFailure(handle, name)
+  const jobs = jobsOn(node).failing
+  clearFailure(node, name)
   const [oldest] = jobs.keys()
-  if (oldest !== undefined && jobs.size >= maxFailing) clearFailure(handle, oldest)
-  const failure: Failure = { at }
+  if (oldest !== undefined && jobs.size >= maxFailing) clearFailure(node, oldest)
+  const failure: Failure = { at, isLasting: millis === Infinity }
   jobs.set(name, failure)
-  handle.setFailing(name, millis)
-  failedAt.set(handle.context, at / 1_000, { name })
-  const wait = millis === Infinity ? Effect.never : handle.clock.sleep(Duration.millis(millis))
-  const expire = Effect.sync(() => jobs.get(name) === failure && forget(handle, name))
-  failure.timer = handle.fork(Effect.ensuring(wait, expire))
+  failedAt.set(node.context, at / 1_000, { name })
+  const wait = millis === Infinity ? Effect.never : node.timing.clock.sleep(Duration.millis(millis))
+  const expire = Effect.sync(() => jobs.get(name) === failure && forget(node, name))
+  failure.timer = node.fork(Effect.ensuring(wait, expire))
 }

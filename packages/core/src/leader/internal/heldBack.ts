@@ -1,7 +1,7 @@
 /** Says why a job doesn't start while it has fewer candidates than `minMembers`. */
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import type { Candidates } from "../protocol/election.ts"
 
 /** The milliseconds between two checks. */
@@ -12,7 +12,7 @@ const warningDelay = 30_000
 
 /** Warns once each time that the job is held back. */
 export const warnIfHeldBack = Effect.fnUntraced(function* (
-  { clock, log }: NodeHandle,
+  { log, timing: { clock } }: FeatureNode,
   job: string,
   read: Effect.Effect<Candidates>
 ) {
@@ -24,6 +24,6 @@ export const warnIfHeldBack = Effect.fnUntraced(function* (
     heldFor = isHeld ? heldFor + interval : 0
     if (heldFor !== warningDelay) continue
     const text = `the job ${job} is not starting, because minMembers is ${minMembers} and only ${candidates} ${candidates === 1 ? "node is a candidate" : "nodes are candidates"}; start more nodes, or run gcluster doctor if they are running`
-    log.warn(`held back ${job}`, text, { job, candidates, minMembers })
+    log("Warn", `held back ${job}`, text, { job, candidates, minMembers })
   }
 })

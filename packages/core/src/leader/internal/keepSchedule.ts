@@ -2,7 +2,8 @@ import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { Cluster } from "../../cluster/Cluster.ts"
-import { failedSchedulesOn } from "../../cluster/internal/failedSchedules.ts"
+import { featureNodeOf } from "../../cluster/internal/extension/opening.ts"
+import { failedSchedulesOn } from "./memory/failedSchedules.ts"
 import { OptionInvalid } from "../../errors/ClusterError.ts"
 import type { LastRun, ScheduleOptions, Store } from "../Leader.ts"
 import { isolated, logFailure, untilSuccess } from "../../safeguards/internal/background.ts"
@@ -69,23 +70,22 @@ export const keepSchedule = <A, E, R, R2 = never>(
     yield* checkJobName(name)
     const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
-    const handle = (yield* Cluster).unstableHandle()
+    const node = featureNodeOf(yield* Cluster)
     const perform = (due: Date, onSuccess: () => void): Effect.Effect<void, never, R> => {
       // Read the date now, because the app's function may mutate it.
       const time = due.getTime()
       const iso = due.toISOString()
       const succeed = (): void => {
-        clearFailure(handle, name)
-        failedSchedulesOn(handle).onSuccess(name)
+        clearFailure(node, name)
+        failedSchedulesOn(node).onSuccess(name)
         memory.onSuccess?.(time)
         onSuccess()
       }
       const fail = (): void => {
-        const at = Math.floor(handle.clock.currentTimeMillisUnsafe())
-        reportFailure(handle, name, Infinity, at)
+        const at = Math.floor(node.timing.clock.currentTimeMillisUnsafe())
+        reportFailure(node, name, Infinity, at)
         // A run that fails while its node is stopping has probably lost something that it needs, which the next leader has.
-        if (!handle.shutdown.isStopping)
-          failedSchedulesOn(handle).onFailure(name, { at, due: time, node: handle.self.name })
+        if (!node.shutdown.isStopping) failedSchedulesOn(node).onFailure(name, { at, due: time, node: node.self.name })
       }
       return logFailure(`the scheduled run of ${name} that was due at ${iso} failed`, () =>
         isolated(Effect.suspend(() => run(due, succeed))).pipe(

@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import * as Queue from "effect/Queue"
 import * as Stream from "effect/Stream"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { gauge } from "../../metrics/NodeMetric.ts"
 import type { Role } from "../protocol/election.ts"
 
@@ -24,9 +24,9 @@ export class Leadership {
   #role: Role = "settling"
 
   /** `isPaused` returns whether the role is in doubt, because the process has been paused. */
-  constructor(name: string, handle: NodeHandle, isPaused: () => boolean) {
+  constructor(name: string, node: FeatureNode, isPaused: () => boolean) {
     this.#isPaused = () => !this.#isOver && isPaused()
-    this.#setGauge = () => leading.set(handle.context, Number(this.leads), { name })
+    this.#setGauge = () => leading.set(node.context, Number(this.leads), { name })
     this.#setGauge()
   }
 

@@ -11,6 +11,7 @@ import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 import type * as Semaphore from "effect/Semaphore"
 import { Cluster } from "../../cluster/Cluster.ts"
+import { featureNodeOf } from "../../cluster/internal/extension/opening.ts"
 import { markPrefix } from "../protocol/jobMetadata.ts"
 import { jobsOn } from "./nodeJobs.ts"
 
@@ -42,9 +43,9 @@ export const markEntry = Effect.fnUntraced(function* (
   isOnlyRecord: boolean
 ): Effect.fn.Return<MarkEntry, never, Cluster | Scope.Scope> {
   const cluster = yield* Cluster
-  const handle = cluster.unstableHandle()
+  const node = featureNodeOf(cluster)
   const outer = yield* Scope.fork(yield* Effect.scope)
-  const { room } = jobsOn(handle)
+  const { room } = jobsOn(node)
   let wanted: number | undefined
   let own: Shown | undefined
   const isCurrent = (): boolean => wanted === (own !== undefined && room.marks.has(own) ? own.time : undefined)
@@ -72,7 +73,7 @@ export const markEntry = Effect.fnUntraced(function* (
       const oldest = marks.find((mark) => !mark.isOnlyRecord) ?? marks[0]
       if (oldest === undefined) {
         const text = `cannot tell the other candidates how far the schedule ${name} has got, because this node's metadata is full, so the next leader may repeat or skip a run; use fewer leaders, schedules or metadata, or shorter names`
-        return void handle.log.warn("no room for a mark", text, {})
+        return void node.log("Warn", "no room for a mark", text, {})
       }
       // Yield so that the entry is sent before we evict it, because a link may only send the latest metadata.
       yield* Effect.yieldNow
@@ -95,6 +96,6 @@ export const markEntry = Effect.fnUntraced(function* (
         return update
       }),
     restore: update,
-    repeat: () => void (isCurrent() || handle.fork(update))
+    repeat: () => void (isCurrent() || node.fork(update))
   }
 })

@@ -5,7 +5,7 @@ import type { Member } from "../../nodes/Member.ts"
 import type { Participant } from "../protocol/election.ts"
 import { jobPrefix, readEntry } from "../protocol/jobMetadata.ts"
 import { metadataProblem } from "../../protocol/wire/metadata.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { clip } from "../../safeguards/internal/foreign.ts"
 import { show } from "../../options/internal/optionValues.ts"
 import { jobsOn } from "./nodeJobs.ts"
@@ -20,9 +20,9 @@ export const checkJobName = (name: unknown): Effect.Effect<void, OptionInvalid> 
     : refuseName(name, 'a string of 1 to 57 letters, digits, "_", "." or "-"')
 
 /** Returns the metadata key of a job with a valid name, and reserves it until the scope closes. Fails if this node already runs the job. */
-export const reserveKey = (name: string, handle: NodeHandle): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
+export const reserveKey = (name: string, node: FeatureNode): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
   const key = jobPrefix + name
-  const keys = jobsOn(handle).reserved
+  const keys = jobsOn(node).reserved
   const reserve = Effect.suspend(() => {
     if (keys.has(key)) return refuseName(name, "a name that no other job on this node is using")
     keys.add(key)
@@ -45,5 +45,5 @@ export const canAnswer = ({ self, state }: Member): boolean => !self && state !=
  * Whether every reachable member has confirmed that we have its metadata as of `since`. `hasConfirmed` also sends the
  * question, so this uses `filter` to ask all members at once.
  */
-export const haveConfirmed = (handle: NodeHandle, members: ReadonlyArray<Member>, since: number): boolean =>
-  members.filter((member) => canAnswer(member) && !handle.hasConfirmed(member.name, since)).length === 0
+export const haveConfirmed = (node: FeatureNode, members: ReadonlyArray<Member>, since: number): boolean =>
+  members.filter((member) => canAnswer(member) && !node.timing.hasConfirmed(member.name, since)).length === 0

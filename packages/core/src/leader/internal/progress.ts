@@ -1,10 +1,10 @@
 /** What operators see of a schedule: its metrics, and the report that the leader gives to observers. */
 import type * as Clock from "effect/Clock"
 import { counter, gauge } from "../../metrics/NodeMetric.ts"
-import { failedSchedulesOn } from "../../cluster/internal/failedSchedules.ts"
+import { failedSchedulesOn } from "./memory/failedSchedules.ts"
 import { clearFailure, reportFailure } from "./failingJobs.ts"
 import { encodeSchedules, type ScheduleReport, schedulesQuestion } from "./scheduleReports.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { jobsOn } from "./nodeJobs.ts"
 
 const dueTime = gauge({
@@ -22,7 +22,7 @@ const runs = counter({
 /** Tracks what one schedule is doing on this node, for metrics and observers. Times are in milliseconds since 1970. */
 export class Progress {
   readonly #about: Pick<ScheduleReport, "cron" | "name" | "timeZone">
-  readonly #handle: NodeHandle
+  readonly #node: FeatureNode
   readonly #clock: Clock.Clock
   #phase: Pick<ScheduleReport, "next" | "since" | "state"> = { state: "reading", since: 0 }
   #unknownSince: number | undefined
@@ -32,15 +32,15 @@ export class Progress {
   /** Whether another leader may have done runs that this node can't know of. */
   #isOutdated = false
 
-  constructor(about: Pick<ScheduleReport, "cron" | "name" | "timeZone">, handle: NodeHandle, clock: Clock.Clock) {
+  constructor(about: Pick<ScheduleReport, "cron" | "name" | "timeZone">, node: FeatureNode, clock: Clock.Clock) {
     this.#about = about
-    this.#handle = handle
+    this.#node = node
     this.#clock = clock
   }
 
   /** Creates the schedule's metrics. Call it once the name is known to be valid, and not in use by another job. */
   start(): void {
-    runs.start(this.#handle.context, { name: this.#about.name })
+    runs.start(this.#node.context, { name: this.#about.name })
     this.#setDue(0)
   }
 
@@ -53,8 +53,8 @@ export class Progress {
     // A leader that cannot find its next run counts as late from then on, so that the alert fires.
     this.#unknownSince = next === undefined ? (this.#unknownSince ?? since) : undefined
     this.#setDue(next ?? this.#unknownSince ?? since)
-    const all = jobsOn(this.#handle).led.add(this)
-    this.#handle.onQuestion(() => encodeSchedules([...all].map((each) => each.#report())), schedulesQuestion)
+    const all = jobsOn(this.#node).led.add(this)
+    this.#node.tools.onQuestion(() => encodeSchedules([...all].map((each) => each.#report())), schedulesQuestion)
   }
 
   onRunEnded(due: number): void {
@@ -71,9 +71,9 @@ export class Progress {
   /** Notes that this node has become the leader. If the last run has failed on another node, the schedule is still failing. */
   onTermStarted(): void {
     const { name } = this.#about
-    const failure = failedSchedulesOn(this.#handle).onTermStarted(name)
+    const failure = failedSchedulesOn(this.#node).onTermStarted(name)
     if (failure === undefined) return
-    reportFailure(this.#handle, name, Infinity, failure.at)
+    reportFailure(this.#node, name, Infinity, failure.at)
     this.#ended = { due: failure.due, isCounted: true }
     this.#isOutdated = false
   }
@@ -83,9 +83,9 @@ export class Progress {
     this.#isOutdated = !hasStorage
     this.#unknownSince = undefined
     this.#setDue(0)
-    clearFailure(this.#handle, this.#about.name)
-    failedSchedulesOn(this.#handle).onTermEnded(this.#about.name)
-    jobsOn(this.#handle).led.delete(this)
+    clearFailure(this.#node, this.#about.name)
+    failedSchedulesOn(this.#node).onTermEnded(this.#about.name)
+    jobsOn(this.#node).led.delete(this)
   }
 
   get #isStored(): boolean {
@@ -95,17 +95,17 @@ export class Progress {
   #count(): void {
     if (this.#ended?.isCounted !== false) return
     this.#ended.isCounted = true
-    runs.add(this.#handle.context, 1, { name: this.#about.name, result: this.#isStored ? "stored" : "unstored" })
+    runs.add(this.#node.context, 1, { name: this.#about.name, result: this.#isStored ? "stored" : "unstored" })
   }
 
   #setDue(time: number): void {
-    dueTime.set(this.#handle.context, time / 1_000, { name: this.#about.name })
+    dueTime.set(this.#node.context, time / 1_000, { name: this.#about.name })
   }
 
   #report(): ScheduleReport {
     if (this.#isOutdated) return { ...this.#about, ...this.#phase, isStored: true }
     const last = this.#isStored ? this.#stored : this.#ended?.due
-    const hasFailed = this.#handle.counters.failingJobs.get(this.#about.name) === Infinity
+    const hasFailed = jobsOn(this.#node).failing.get(this.#about.name)?.isLasting === true
     const known = { ...(last !== undefined && { last }), ...(hasFailed && { hasFailed }) }
     return { ...this.#about, ...this.#phase, ...known, isStored: this.#isStored }
   }

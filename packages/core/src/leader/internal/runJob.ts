@@ -8,7 +8,7 @@ import * as Stream from "effect/Stream"
 import type { Leader } from "../Leader.ts"
 import { isolated, onFailure } from "../../safeguards/internal/background.ts"
 import { restartDelays } from "../../safeguards/internal/doublingDelay.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import { reportFailure } from "./failingJobs.ts"
 import type { Rest } from "./rest.ts"
 
@@ -46,7 +46,7 @@ export const wholeTerm = <A, E, R>(job: Effect.Effect<A, E, R>): Effect.Effect<n
 /** The settings for stopping a job when it fails, or when its node leaves the cluster. */
 interface Stopping {
   readonly name: string
-  readonly handle: NodeHandle
+  readonly node: FeatureNode
   readonly rest: Rest
   /** How long a job has for stopping, in milliseconds. */
   readonly stopTimeout: number
@@ -61,10 +61,10 @@ interface Stopping {
 export const runJob = <A, E, R>(
   leader: Role,
   job: Effect.Effect<A, E, R>,
-  { handle, name, rest, stops, stopTimeout }: Stopping
+  { node, name, rest, stops, stopTimeout }: Stopping
 ): Effect.Effect<never, never, R> => {
   const onFailed = Effect.sync(() => {
-    reportFailure(handle, name, failingFor)
+    reportFailure(node, name, failingFor)
     rest.onFailure()
   })
   const logged = onFailure(job, `the job ${name} failed, and is no longer running on this node`, () => onFailed)
@@ -75,7 +75,7 @@ export const runJob = <A, E, R>(
       /** Waits up to `stopTimeout` for the job to stop, and otherwise logs a warning that names the consequence. */
       const stopped = (consequence: string): Effect.Effect<void> => {
         const text = `the job ${name} did not stop within ${stopTimeout / 1_000} s, so ${consequence}; stop the job when it is told to, or raise its stopTimeout option`
-        const orElse = (): Effect.Effect<void> => Effect.sync(() => void handle.log.warn(`stop ${name}`, text, {}))
+        const orElse = (): Effect.Effect<void> => Effect.sync(() => void node.log("Warn", `stop ${name}`, text, {}))
         return Effect.timeoutOrElse(
           Effect.suspend(() => Effect.asVoid(Fiber.await(running))),
           { duration: stopTimeout, orElse }
@@ -93,9 +93,9 @@ export const runJob = <A, E, R>(
       const running: Fiber.Fiber<void> = yield* Effect.forkScoped(
         Effect.raceFirst(Effect.provideService(terms, ownStop(name), stop), leaving.await)
       )
-      yield* Effect.addFinalizer(() => handle.shutdown.asWork(Fiber.interrupt(running)))
+      yield* Effect.addFinalizer(() => node.shutdown.asWork(Fiber.interrupt(running)))
       // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.
-      yield* Effect.addFinalizer(() => Effect.sync(() => handle.fork(stopped("no other node can take it over yet"))))
+      yield* Effect.addFinalizer(() => Effect.sync(() => node.fork(stopped("no other node can take it over yet"))))
       stops.add(stop)
       return yield* Effect.andThen(Fiber.join(running), Effect.never)
     })

@@ -1,6 +1,6 @@
 /** The question of an observer about schedules, and the report of their leader (GC/1 section 9). */
 import { isReadonlyObject } from "effect/Predicate"
-import type { ScheduleStatus } from "../../cluster/internal/events/reportTypes.ts"
+import type { ScheduleStatus } from "./jobReports.ts"
 import { maxPayload } from "../../protocol/wire/frames.ts"
 import { fitting, parseReport } from "../../cluster/internal/events/reports.ts"
 

@@ -11,7 +11,8 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import type { Service } from "../../cluster/Cluster.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
+import { featureNodeOf } from "../../cluster/internal/extension/opening.ts"
 import { jobPrefix } from "../protocol/jobMetadata.ts"
 import { rivalsIn } from "./participants.ts"
 
@@ -23,7 +24,7 @@ const maxExtraTime = 3_000
 
 export class StoppingSchedule {
   readonly #cluster: Service
-  readonly #handle: NodeHandle
+  readonly #node: FeatureNode
   readonly #key: string
   readonly #minMembers: number
   readonly #stopTimeout: Duration.Duration | undefined
@@ -35,7 +36,7 @@ export class StoppingSchedule {
 
   constructor(cluster: Service, name: string, minMembers: number, stopTimeout: Duration.Duration | undefined) {
     this.#cluster = cluster
-    this.#handle = cluster.unstableHandle()
+    this.#node = featureNodeOf(cluster)
     this.#key = jobPrefix + name
     this.#minMembers = minMembers
     this.#stopTimeout = stopTimeout
@@ -48,14 +49,14 @@ export class StoppingSchedule {
 
   /** How long a leaving node waits for a run that it has interrupted, in milliseconds. */
   get timeAfterInterruption(): number {
-    const { drainTimeout } = this.#handle
+    const { drainTimeout } = this.#node.shutdown
     const stopTimeout = this.#stopTimeout === undefined ? drainTimeout : Duration.toMillis(this.#stopTimeout)
     return Math.min(stopTimeout, Math.abs(stopTimeout - drainTimeout) + maxExtraTime)
   }
 
   /** Whether this node is stopping, and another one could take the schedule over. */
   readonly hasSuccessor: Effect.Effect<boolean> = Effect.suspend(() => {
-    if (!this.#handle.shutdown.isStopping) return Effect.succeed(false)
+    if (!this.#node.shutdown.isStopping) return Effect.succeed(false)
     return Effect.map(this.#cluster.members, (members) => {
       const staying = members.filter(({ state }) => state === "alive")
       return rivalsIn(staying, this.#key).length > 0 && rivalsIn(members, this.#key).length + 1 >= this.#minMembers
@@ -64,7 +65,10 @@ export class StoppingSchedule {
 
   /** Waits until `hasSuccessor` holds. */
   readonly awaitSuccessor: Effect.Effect<void> = Effect.gen({ self: this }, function* () {
-    const { clock, shutdown } = this.#handle
+    const {
+      shutdown,
+      timing: { clock }
+    } = this.#node
     const stopping = Latch.makeUnsafe()
     yield* Effect.acquireUseRelease(
       Effect.sync(() => shutdown.onStopping(() => void stopping.openUnsafe())),
@@ -89,7 +93,7 @@ export class StoppingSchedule {
 
   /** If the node is stopping, gives the run in progress time to end. A `stopTimeout` that is shorter also limits this wait. */
   readonly finish: Effect.Effect<void> = Effect.suspend(() => {
-    const { shutdown } = this.#handle
+    const { shutdown } = this.#node
     if (!shutdown.isStopping) return Effect.void
     this.#isFinishing = true
     if (Latch.isOpen(this.#idle) || this.#hasWaited) return Effect.void

@@ -1,6 +1,7 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import { Cluster } from "../../cluster/Cluster.ts"
+import { featureNodeOf } from "../../cluster/internal/extension/opening.ts"
 import { jobPrefix } from "../protocol/jobMetadata.ts"
 import { reportFailure } from "./failingJobs.ts"
 import type { Memory } from "./lastRun.ts"
@@ -39,6 +40,6 @@ export const yielding = <R>(
       return yield* Effect.fail(new Cause.TimeoutError(text))
     })
     const lastRun = Effect.tap(memory.lastRun, () => Effect.sync(() => (patience = firstPatience)))
-    const report = Effect.sync(() => reportFailure(cluster.unstableHandle(), name, 2 * failingAfter))
+    const report = Effect.sync(() => reportFailure(featureNodeOf(cluster), name, 2 * failingAfter))
     return { ...memory, lastRun, giveUp: Effect.raceFirst(giveUp, Effect.forever(Effect.delay(report, failingAfter))) }
   })

@@ -1,17 +1,17 @@
 /** The metadata of the members that take part in a job of `Leader`. */
-import { ownKeys } from "../../protocol/wire/ownKeys.ts"
+import { jobEntry, markEntry } from "./entryKinds.ts"
 
 /** The start of the key. The name of the job follows. */
-export const jobPrefix: string = ownKeys.job.key
+export const jobPrefix: string = jobEntry.key
 
 /** The prefix of the metadata key in which a member publishes how far a schedule has run. */
-export const markPrefix: string = ownKeys.mark.key
+export const markPrefix: string = markEntry.key
 
 /**
  * Parses the time up to which a schedule has run, in milliseconds since 1970. Returns `undefined` if the value is
  * invalid.
  */
-export const readMark = (value = ""): number | undefined => (ownKeys.mark.value.test(value) ? Number(value) : undefined)
+export const readMark = (value = ""): number | undefined => (markEntry.value.test(value) ? Number(value) : undefined)
 
 /** What a candidate for the leader of a job publishes in its metadata. */
 export interface JobEntry {
@@ -27,6 +27,6 @@ export const participantEntryOf = (since: number, runs: boolean): string =>
 
 /** Reads a metadata value. Returns `undefined` if the member does not participate. */
 export const readEntry = (value = ""): JobEntry | undefined => {
-  const entry = ownKeys.job.value.exec(value)
+  const entry = jobEntry.value.exec(value)
   return entry === null ? undefined : { since: Number(entry[1]), runs: entry[2] === "runs" }
 }

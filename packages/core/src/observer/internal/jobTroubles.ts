@@ -1,4 +1,4 @@
-import { readFailedRuns } from "../../cluster/internal/lostJobs.ts"
+import { readFailedRuns } from "../../leader/internal/memory/lostJobs.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { JobReport, JobStatus } from "../Observer.ts"
 import { readJobs } from "./participants.ts"

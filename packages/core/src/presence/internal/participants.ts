@@ -1,12 +1,10 @@
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
-import type { Message } from "../../cluster/internal/types/channel.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
-import type { MemberEvent } from "../../protocol/node/base/inputsAndOutputs.ts"
 import { groupAndKeyOf } from "../protocol/groups.ts"
-import { announcedSession, metadataKeyOf } from "../protocol/names.ts"
+import { announcedSession } from "../protocol/names.ts"
 import { Replica } from "../protocol/replica.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { Extension, MemberChange } from "../../cluster/internal/types/extension.ts"
 import type { Readers } from "./readers.ts"
 import { Mismatch } from "../../safeguards/internal/jsonValues.ts"
 import type { Kept, ValueCodec } from "./valueCodec.ts"
@@ -18,7 +16,7 @@ interface Parts<A> {
   readonly view: View<A>
   readonly readers: Readers<Kept<A>>
   readonly codec: ValueCodec<A>
-  readonly log: NodeHandle["log"]
+  readonly log: Extension["log"]
   /** Counts a message that was discarded in whole or in part. */
   readonly onInvalid: () => void
 }
@@ -48,12 +46,10 @@ export class Participants<A> {
   /**
    * Handles a membership event. A member's entries are dropped when it is gone, or has closed or reopened the presence.
    */
-  onEvent({ _tag, member }: MemberEvent): void {
-    if (_tag === "NameConflict" || _tag === "Removed") return
-    const { name, readers, view } = this.#parts
-    const node = member.name as NodeName
-    const isGone = _tag === "Down" || _tag === "Left"
-    const session = isGone ? undefined : announcedSession(member.metadata[metadataKeyOf(name)])
+  onEvent({ member }: MemberChange, announced: string | undefined): void {
+    const { readers, view } = this.#parts
+    const node = member.name
+    const session = announcedSession(announced)
     if (session !== this.#replicas.get(node)?.session) {
       this.#replicas.get(node)?.entries.clear()
       this.#remove(node)
@@ -69,7 +65,7 @@ export class Participants<A> {
   }
 
   /** Applies a message from a participant. The bytes are only valid until this method returns. */
-  onMessage({ from, message }: Message<Uint8Array>): void {
+  onMessage(from: string, message: Uint8Array): void {
     const replica = this.#replicas.get(from)
     if (replica === undefined) return
     const { codec, log, name } = this.#parts
@@ -89,7 +85,7 @@ export class Participants<A> {
       problem === undefined
         ? `skipped an entry from ${from}, because it does not match the schema of the presence ${name}; use the same schema on all nodes`
         : `dropped the entries from ${from} in the presence ${name}: ${problem}; check that both nodes run compatible releases of gc`
-    log.warn(`presence ${name} ${problem === undefined} ${from}`, text, { presence: name, peer: from, ...mismatch })
+    log("Warn", `presence ${name} ${problem === undefined} ${from}`, text, { presence: name, peer: from, ...mismatch })
   }
 
   /** Whether the entries of a participant have not arrived, or were refused. */

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { NotConnected } from "../../cluster/ChannelError.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { Extension } from "../../cluster/internal/types/extension.ts"
 import type { Publication } from "../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../PresenceError.ts"
 import { type Entries, isKey, maxEntryLength, maxKeyLength, maxMapBytes, type Value } from "../protocol/entries.ts"
@@ -32,14 +32,14 @@ export class Publications<A> {
   readonly #name: string
   readonly #room: WaitingRoom<Kept<A>>
   readonly #codec: ValueCodec<A>
-  readonly #handle: NodeHandle
+  readonly #extension: Extension
   readonly #newest = new Map<string, Written<A>>()
 
-  constructor(name: string, entries: Entries<Kept<A>>, codec: ValueCodec<A>, handle: NodeHandle) {
+  constructor(name: string, entries: Entries<Kept<A>>, codec: ValueCodec<A>, extension: Extension) {
     this.#name = name
     this.#room = new WaitingRoom(entries, maxMapBytes)
     this.#codec = codec
-    this.#handle = handle
+    this.#extension = extension
   }
 
   /** Publishes an entry until the scope closes, and fails if it is invalid or has to wait. */
@@ -58,7 +58,7 @@ export class Publications<A> {
 
   /** Publishes an entry until `end`. Returns an error instead if the entry is invalid, or the node has left. */
   begin(group: GroupName, key: string, value: A): Written<A> | PresenceError {
-    if (this.#handle.hub.ended)
+    if (!this.#extension.isOpen())
       return this.#errorOf(group, key, new NotConnected({ detail: "this node has left the cluster" }))
     if (!isKey(key)) {
       const type = typeof key === "string" ? "" : `, but is of type ${typeof key}`
@@ -122,7 +122,7 @@ export class Publications<A> {
     const text =
       `new entries and values in the presence ${this.#name} stay invisible until there is room, because this node ` +
       `has reached its limit of ${maxMapBytes / 2 ** 20} MiB; publish fewer keys or shorter values`
-    this.#handle.log.warn(`presence full ${this.#name}`, text, { presence: this.#name })
+    this.#extension.log("Warn", `presence full ${this.#name}`, text, { presence: this.#name })
   }
 
   #unlink({ id, newer, older }: Written<A>): void {

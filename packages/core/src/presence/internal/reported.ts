@@ -1,5 +1,5 @@
 import { answerQuestion, type KeysByNode } from "./presenceReports.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
 import type { Entries } from "../protocol/entries.ts"
 import { perNode } from "../../cluster/internal/perNode.ts"
 
@@ -13,9 +13,13 @@ export const keysOf = ({ groups, size }: Entries<unknown>["values"]): KeysByNode
 const presencesOn = perNode(() => new Map<string, () => KeysByNode>())
 
 /** Includes a presence in the reports of its node to observers. Returns the function that removes it. */
-export const reportPresence = (handle: NodeHandle, name: string, held: () => KeysByNode): (() => void) => {
-  const open = presencesOn(handle).set(name, held)
-  handle.onQuestion((question) =>
+export const reportPresence = (
+  node: Pick<FeatureNode, "self" | "tools">,
+  name: string,
+  held: () => KeysByNode
+): (() => void) => {
+  const open = presencesOn(node).set(name, held)
+  node.tools.onQuestion((question) =>
     answerQuestion(
       question,
       [...open].map(([each, read]) => [each, read()])

@@ -6,9 +6,15 @@ import * as Effect from "effect/Effect"
 
 export const steps = 5
 
-export const sleepWhileRunning = (millis: number): Effect.Effect<void> =>
-  Effect.replicateEffect(Effect.sleep(millis / steps), steps, { discard: true })
+type Sleep = (millis: number) => Effect.Effect<void>
+
+export const sleepWhileRunning = (millis: number, sleep: Sleep = Effect.sleep): Effect.Effect<void> =>
+  Effect.replicateEffect(sleep(millis / steps), steps, { discard: true })
 
 /** Runs an effect, and interrupts it if it takes longer than `sleepWhileRunning`. */
-export const timeoutWhileRunning = (effect: Effect.Effect<unknown>, millis: number): Effect.Effect<void> =>
-  Effect.asVoid(Effect.raceFirst(Effect.interruptible(effect), Effect.interruptible(sleepWhileRunning(millis))))
+export const timeoutWhileRunning = (
+  effect: Effect.Effect<unknown>,
+  millis: number,
+  sleep?: Sleep
+): Effect.Effect<void> =>
+  Effect.asVoid(Effect.raceFirst(Effect.interruptible(effect), Effect.interruptible(sleepWhileRunning(millis, sleep))))

@@ -1,4 +1,4 @@
-import { type Consumer, type Intake, isBusy } from "../../cluster/internal/nodeHandle.ts"
+import { type Consumer, type Intake, isBusy } from "../../cluster/internal/extension/privateParts.ts"
 import { Backlog, type Item } from "../protocol/backlog.ts"
 import type { Listener } from "../protocol/exchange.ts"
 import type { Payload } from "../protocol/frames.ts"

@@ -1,6 +1,7 @@
 import * as Effect from "effect/Effect"
 import { counter, gauge } from "../../metrics/NodeMetric.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
+import type { TopicCounts } from "./topicCounts.ts"
 
 const outcomes = ["published", "received", "unwanted", "dropped", "invalid"] as const
 
@@ -43,19 +44,19 @@ export type Figures = Readonly<
 
 /** Updates the metrics of one named set of topics, at most once per `reportDelay`. */
 export class TopicMetrics {
-  readonly #handle: NodeHandle
+  readonly #node: FeatureNode
   readonly #name: string
   readonly #read: () => Figures
   #reported: Figures | undefined
   #isScheduled = false
 
-  constructor(handle: NodeHandle, name: string, read: () => Figures) {
-    this.#handle = handle
+  constructor(node: FeatureNode, name: string, read: () => Figures) {
+    this.#node = node
     this.#name = name
     this.#read = read
-    handle.counters.topics.push(() => {
+    node.tools.addRows("topics", (): ReadonlyArray<TopicCounts> => {
       const { dropped, gaps, invalid, overflowed, published, queuedBytes, received, subscriptions } = read()
-      return { name, published, received, dropped, overflowed, invalid, gaps, subscriptions, queuedBytes }
+      return [{ name, published, received, dropped, overflowed, invalid, gaps, subscriptions, queuedBytes }]
     })
   }
 
@@ -67,11 +68,11 @@ export class TopicMetrics {
       this.#isScheduled = false
       if (this.report().queuedBytes > 0) this.touch()
     })
-    this.#handle.fork(reporting)
+    this.#node.fork(reporting)
   }
 
   report(): Figures {
-    const { context } = this.#handle
+    const { context } = this.#node
     const name = this.#name
     const before = this.#reported
     const now = this.#read()
@@ -84,7 +85,7 @@ export class TopicMetrics {
     for (const [loss, why] of losses) {
       if (now[loss] === (before?.[loss] ?? 0)) continue
       const text = `dropped messages of the topics ${name}, because ${why}`
-      this.#handle.log.writeLimited("Info", `topics ${loss} ${name}`, text, { total: now[loss] })
+      this.#node.log("Info", `topics ${loss} ${name}`, text, { total: now[loss] })
     }
     return now
   }

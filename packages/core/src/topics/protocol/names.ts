@@ -1,6 +1,5 @@
-import { topicsPrefix } from "../../protocol/wire/ownChannels.ts"
 import { utf8Length } from "../../protocol/wire/bytes.ts"
-import { ownKeys } from "../../protocol/wire/ownKeys.ts"
+import type { EntryKind } from "../../protocol/wire/ownKeys.ts"
 
 /**
  * The version of the topics' wire format, which a node publishes in its metadata. Members with another version are
@@ -16,11 +15,16 @@ export const isTopicsName = (name: unknown): name is string => typeof name === "
 export const isTopic = (topic: unknown): topic is string =>
   typeof topic === "string" && topic !== "" && utf8Length(topic) <= maxTopicBytes && topic.isWellFormed()
 
-/** Returns the channel that carries the frames of the topics with this name. */
-export const channelOf = (name: string): string => topicsPrefix + name
+export const topicsEntry: EntryKind = {
+  key: "topics.",
+  value: /^\d$/,
+  one: "set of topics",
+  many: "sets of topics",
+  fix: "a set of topics stays open until the node leaves, so open one for each kind of message, and put whatever varies into the topic"
+}
 
 /** Returns the metadata key by which a member announces that it has opened the topics with this name. */
-export const metadataKeyOf = (name: string): string => ownKeys.topics.key + name
+export const metadataKeyOf = (name: string): string => topicsEntry.key + name
 
 /**
  * Combines the instance ids of two nodes into the number that marks their frames. It changes when either node restarts.

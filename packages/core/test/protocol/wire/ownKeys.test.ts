@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest"
-import { isEntryOf, isStopping, keysOfKind, ownKeys, ownValue } from "../../../src/protocol/wire/ownKeys.ts"
+import { ownKeys } from "../../../src/observer/internal/ownEntries.ts"
+import { isEntryOf, isStopping, keysOfKind, ownValue } from "../../../src/protocol/wire/ownKeys.ts"
 
 describe("the table of gc's metadata keys", () => {
   it.each([

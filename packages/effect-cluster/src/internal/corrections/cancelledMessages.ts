@@ -19,7 +19,7 @@ export const cancelledMessages: Correction = ({ cluster }) => {
   const isDropped = ({ envelope, rpc }: Outgoing): boolean =>
     envelope._tag === "Interrupt" &&
     isPersisted(rpc) &&
-    (keyed.has(rpc) || cluster.unstableHandle().shutdown.isStopping) &&
+    (keyed.has(rpc) || cluster.unstableInternals().shutdown.isStopping) &&
     !envelope.address.entityType.startsWith("Workflow/") &&
     !RpcSchema.isStreamSchema(rpc.successSchema)
 

@@ -63,7 +63,7 @@ export const makeHandOver = (
       Effect.fnUntraced(function* () {
         if (queues.size > 0 && (yield* hasOtherRunner)) {
           const sent = Effect.interruptible(FiberSet.awaitEmpty(fibers))
-          yield* Effect.timeoutOption(sent, cluster.unstableHandle().drainTimeout)
+          yield* Effect.timeoutOption(sent, cluster.unstableInternals().shutdown.drainTimeout)
         }
         isClosed = true
         const types = new Set(Array.from(queues.values(), ({ entityType }) => entityType))

@@ -60,7 +60,7 @@ export const crashingWork: Correction = (node) => {
   const { cluster, config, context, crashedAt, down, sql, withSharding } = node
   if (Option.isNone(config.runnerAddress)) return {}
   const self = formatRunnerAddress(config.runnerAddress.value)
-  const handle = cluster.unstableHandle()
+  const internals = cluster.unstableInternals()
   const suspects = makeSuspects(node)
   const warn = makeWarning()
   /** The shards that this node has locked, but not examined yet. */
@@ -152,8 +152,8 @@ export const crashingWork: Correction = (node) => {
     yield* Scope.addFinalizer(attempt, end)
     const deaths = countAtStake(row.deaths, suspects.isVeteran(row), isReleased(row, yield* Clock.currentTimeMillis))
     yield* tolerate(saveRow(sql, { ...row, deaths, runner: self }), "start")
-    const cancel = handle.shutdown.onStopping(() => {
-      if (crashedAt() === undefined) handle.fork(tolerate(releaseRow(sql, row, self), "start"))
+    const cancel = internals.shutdown.onStopping(() => {
+      if (crashedAt() === undefined) internals.fork(tolerate(releaseRow(sql, row, self), "start"))
     })
     yield* Scope.addFinalizer(attempt, Effect.sync(cancel))
     return Effect.uninterruptible(Effect.andThen(cleared.open, Scope.close(attempt, Exit.void)))

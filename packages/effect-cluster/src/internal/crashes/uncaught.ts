@@ -23,13 +23,13 @@ export const isToldToStop = ({ metadata }: Member): boolean =>
 export const watchCrashes: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope> = Effect.gen(function* () {
   const cluster = yield* Cluster
   const scope = yield* Effect.scope
-  const handle = cluster.unstableHandle()
+  const internals = cluster.unstableInternals()
   const recent = yield* Features.watchUncaught(cluster)
-  const cancel = handle.shutdown.onStopping(() => {
+  const cancel = internals.shutdown.onStopping(() => {
     const uncaught = recent()
     if (uncaught === undefined) return
     const report = cluster.annotate(ownKeys.deaths.key, `1 ${Math.floor(uncaught.at)} busy`)
-    handle.fork(Effect.ignore(Scope.provide(report, scope), { log: "Warn" }))
+    internals.fork(Effect.ignore(Scope.provide(report, scope), { log: "Warn" }))
   })
   yield* Effect.addFinalizer(() => Effect.sync(cancel))
   return (isMove) => recent(isMove)?.at

@@ -1,5 +1,5 @@
 import type { Service } from "@gc/core/Cluster"
-import { startWaitingCalls } from "@gc/core/unstable/Node"
+import { startWaitingCalls } from "@gc/core/unstable/Calls"
 import type { Sharding } from "effect/cluster/Sharding"
 import * as Effect from "effect/Effect"
 

@@ -20,7 +20,7 @@ export class ClusterServers {
 
   constructor(cluster: Service, runner: Runner, insight: ClusterInsight) {
     this.background = new BackgroundWork(
-      cluster.unstableHandle().shutdown,
+      cluster.unstableInternals().shutdown,
       (text) => void runner.fork(Effect.logWarning(text))
     )
     this.#cluster = cluster
@@ -38,8 +38,8 @@ export class ClusterServers {
       drainDelay: Duration.toMillis(drainDelay),
       draining: this.#insight.draining,
       background: this.background,
-      beforeDisconnect: this.#cluster.unstableHandle().shutdown.beforeDisconnect,
-      onCutOff: () => this.#cluster.unstableHandle().shutdown.noteCutOff(),
+      beforeDisconnect: this.#cluster.unstableInternals().shutdown.beforeDisconnect,
+      onCutOff: () => this.#cluster.unstableInternals().shutdown.noteCutOff(),
       runner: this.#runner
     })
     this.#servers.set(server as object, closing)

@@ -6,7 +6,6 @@
  * A lost message therefore does no harm, and no call needs another round trip.
  */
 import type { Calls } from "@gc/core/unstable/Calls"
-import { perNode } from "@gc/core/unstable/Node"
 import { endOfValue, idAt, isStampAt, stampLength, stamps, writeStamp } from "./stamps.ts"
 import { maxShapeBytes } from "./parse.ts"
 import { addMemberShape, keptShape, type Shape } from "./store.ts"
@@ -94,11 +93,11 @@ export class Exchange {
   }
 }
 
-const exchangesOn = perNode(() => new Map<string, Exchange>())
+const exchangesOn = new WeakMap<Calls, Map<string, Exchange>>()
 
 /** Returns the exchange with the current run of a member. All clients and servers of a node share it. */
 export const exchangeWith = (calls: Calls, node: string): Exchange => {
-  const exchanges = exchangesOn(calls.handle)
+  const exchanges = exchangesOn.getOrInsertComputed(calls, () => new Map())
   const instance = calls.instanceOf(node)
   const known = exchanges.get(node)
   if (known !== undefined && known.instance === instance) return known

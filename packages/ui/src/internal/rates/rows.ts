@@ -1,7 +1,7 @@
 /** The rows of nodes, calls, topics and caches. `unstable/Rates.ts` describes their units. */
 import type { Member } from "@gc/core/Member"
 import type { Activity, CacheCounts, CallCounts, TopicCounts } from "@gc/core/Observer"
-import { keysOfKind, type OwnKey, ownKeys } from "@gc/core/unstable/Node"
+import { keysOfKind, type EntryKind, ownKeys } from "@gc/core/unstable/Node"
 
 /** A number, or `undefined` if it isn't known. */
 type Figure = number | undefined
@@ -155,7 +155,7 @@ const ratio = (part: Figure, whole: Figure): Figure =>
 const byName = <Row extends { readonly name: string }>(rows: ReadonlyArray<Row> = []): ReadonlyMap<string, Row> =>
   new Map(rows.map((row) => [row.name, row]))
 
-const keysOf = ({ member }: Sample, ...kinds: ReadonlyArray<OwnKey>): ReadonlyArray<string> =>
+const keysOf = ({ member }: Sample, ...kinds: ReadonlyArray<EntryKind>): ReadonlyArray<string> =>
   kinds.flatMap((kind) => keysOfKind(member.metadata, kind))
 
 const periodOf = ({ first, last }: Sample): Figure => first && last && last.at - first.at

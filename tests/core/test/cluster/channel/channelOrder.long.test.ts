@@ -19,7 +19,7 @@ const numbered = (number: number, size: number) => {
 
 /** The numbers that a node received, by sender. */
 const receive = Effect.fnUntraced(function* (node: TestNode) {
-  const channel = yield* node.cluster.unstableHandle().openChannel("numbers")
+  const channel = yield* node.cluster.unstableInternals().channels.open("numbers")
   const received = new Map<string, Array<number>>()
   yield* Effect.forkScoped(
     Effect.forever(

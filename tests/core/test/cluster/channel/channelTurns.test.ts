@@ -11,8 +11,8 @@ const two = Effect.gen(function* () {
   const [a, b] = yield* world.startAll(["a", "b"])
   assert(a !== undefined && b !== undefined)
   yield* until("a link", allSee([a, b], ["a", "b"]))
-  const inbox = yield* a.cluster.unstableHandle().openChannel("turns")
-  const channel = yield* b.cluster.unstableHandle().openChannel("turns")
+  const inbox = yield* a.cluster.unstableInternals().channels.open("turns")
+  const channel = yield* b.cluster.unstableInternals().channels.open("turns")
   return { a, b, channel, inbox }
 })
 

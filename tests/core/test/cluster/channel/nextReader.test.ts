@@ -17,7 +17,7 @@ describe.for(["running", "stopping"])("a node that is %s, and starts a handler f
       const { nodes } = yield* TestNodes.make(["app", "peer"])
       yield* nodes.peer.build(Layer.provide(EchoLive, ChannelsLive))
       const channels = yield* nodes.app.build(ChannelsLive)
-      if (phase === "stopping") nodes.app.cluster.unstableHandle().shutdown.begin()
+      if (phase === "stopping") nodes.app.cluster.unstableInternals().shutdown.begin()
       const job = Effect.fnUntraced(function* (number: number) {
         const reply = yield* Deferred.make<number>()
         const asking = Questions.use(({ send }) => send(nodes.peer.cluster.self.name, number))

@@ -43,7 +43,7 @@ describe.for(Object.entries(apps))("an app with %s that stops while a peer keeps
       )
       yield* nodes.peer.build(WriterLive)
       yield* TestClock.adjust(1_100)
-      if (hasSignal) nodes.app.cluster.unstableHandle().shutdown.begin()
+      if (hasSignal) nodes.app.cluster.unstableInternals().shutdown.begin()
       yield* nodes.app.stop
       return warnings
     }).pipe(Effect.provide(Logger.layer([logger])))

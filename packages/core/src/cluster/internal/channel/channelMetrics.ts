@@ -2,7 +2,7 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as NodeMetric from "../../../metrics/NodeMetric.ts"
 import { MetricNode } from "../../../metrics/internal/metricNode.ts"
-import type { NodeHandle } from "../nodeHandle.ts"
+import type { FeatureNode } from "../extension/privateParts.ts"
 import { perNode } from "../perNode.ts"
 
 const undecodable = NodeMetric.counter({
@@ -19,13 +19,13 @@ const maxStarted = 64
 const startedChannels = perNode(() => new Set<string>())
 
 /** Starts the count of undecodable messages of a channel, and returns the effect that counts one. */
-export const undecodableCounter = (handle: NodeHandle, channel: string): Effect.Effect<Effect.Effect<void>> => {
-  const { self } = handle
-  const node = { attributes: { cluster: self.cluster, node: self.name }, waiting: [], series: new Map() }
+export const undecodableCounter = (node: FeatureNode, channel: string): Effect.Effect<Effect.Effect<void>> => {
+  const { self } = node
+  const metricNode = { attributes: { cluster: self.cluster, node: self.name }, waiting: [], series: new Map() }
   const atNode = (update: (context: Context.Context<never>) => void) =>
-    Effect.map(Effect.context<never>(), (context) => update(Context.add(context, MetricNode, node)))
+    Effect.map(Effect.context<never>(), (context) => update(Context.add(context, MetricNode, metricNode)))
   const start = atNode((context) => {
-    const started = startedChannels(handle)
+    const started = startedChannels(node)
     if (started.size >= maxStarted) return
     started.add(channel)
     undecodable.start(context, { channel })
@@ -34,7 +34,7 @@ export const undecodableCounter = (handle: NodeHandle, channel: string): Effect.
     start,
     atNode((context) => {
       undecodable.add(context, 1, { channel })
-      handle.countDiscarded(channel, "invalid")
+      node.tools.countDiscarded(channel, "invalid")
     })
   )
 }

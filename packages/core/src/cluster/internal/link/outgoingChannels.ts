@@ -110,9 +110,9 @@ export class OutgoingChannels {
     return false
   }
 
-  /** Queues messages if the channel has a number and their sender need not wait. Returns whether it did. `cost` is their credit. */
+  /** Queues messages if the channel has or gets a number, and their sender need not wait. Returns whether it did. `cost` is their credit. */
   tryPush(channel: string, messages: ReadonlyArray<Uint8Array>, cost: number, span: SpanContext | undefined): boolean {
-    const sending = this.#byName.get(channel)
+    const sending = this.#byName.get(channel) ?? this.#openInTurn(channel)
     if (sending === undefined || sending.window.queued + cost > queueBytes) return false
     sending.used = true
     sending.window.push({ messages, cost, span, settle: undefined, cancel: undefined })
@@ -121,9 +121,7 @@ export class OutgoingChannels {
 
   /** Queues messages. Their sender resumes at once if there is room for more. */
   push(channel: string, messages: Outbound): void {
-    // A new channel gets no number while others are waiting for one, so that it can't overtake its own waiting
-    // messages.
-    const sending = this.#byName.get(channel) ?? (this.#waiting.size === 0 ? this.#open(channel) : undefined)
+    const sending = this.#byName.get(channel) ?? this.#openInTurn(channel)
     if (sending !== undefined) enqueue(sending, messages)
     else this.#wait(channel, messages)
   }
@@ -165,6 +163,11 @@ export class OutgoingChannels {
       waiting.splice(waiting.indexOf(messages), 1)
       if (waiting.length === 0) this.#waiting.delete(channel)
     }
+  }
+
+  /** A new channel gets no number while others are waiting for one, so that it can't overtake its own waiting messages. */
+  #openInTurn(name: string): OutgoingChannel | undefined {
+    return this.#waiting.size === 0 ? this.#open(name) : undefined
   }
 
   /** Opens a channel. Returns `undefined` if no number is free. */

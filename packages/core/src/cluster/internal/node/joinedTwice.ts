@@ -2,7 +2,7 @@
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import { ClusterError, ListenFailed } from "../../../errors/ClusterError.ts"
-import type { NodeHandle } from "../nodeHandle.ts"
+import type { FeatureNode } from "../extension/privateParts.ts"
 import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import { logSafely } from "../../../safeguards/internal/logLines.ts"
 
@@ -25,7 +25,7 @@ const shared = (): Shared => ((globalThis as { [key]?: Shared })[key] ??= { node
 const isTest = (): boolean => process.env["NODE_ENV"] === "test" || process.env["NODE_TEST_CONTEXT"] !== undefined
 
 /** Remembers a node until it has left, and warns the first time that the process seems to join a cluster twice. */
-export const rememberNode = Effect.fnUntraced(function* ({ fork, self }: NodeHandle): Effect.fn.Return<void> {
+export const rememberNode = Effect.fnUntraced(function* ({ fork, self }: FeatureNode): Effect.fn.Return<void> {
   const { fix, isIntended } = yield* Advice
   const own = shared()
   const isUnnamed = self.name.startsWith(`node-${self.instance.slice(0, 8)}@`)

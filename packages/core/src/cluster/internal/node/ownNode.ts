@@ -28,6 +28,6 @@ export const ownNode = Effect.fnUntraced(function* <E, R>(
   const cluster = yield* Effect.mapError(Scope.provide(joining, scope), (error) => explainPort(error, fix))
   // This finalizer runs first, outside `closeTimeout`, because leaving has its own timeout, which may be longer.
   yield* Effect.addFinalizer(() => cluster.leave)
-  yield* rememberNode(cluster.unstableHandle())
+  yield* rememberNode(cluster.unstableInternals())
   return cluster
 })

@@ -17,7 +17,7 @@ import type { MemberEvent, MemberView } from "../../../protocol/node/base/inputs
 import { limits } from "../../../protocol/node/base/limits.ts"
 import type { NodeState } from "../../../protocol/node/base/state.ts"
 import { oneLine } from "../../../safeguards/internal/printable.ts"
-import type { Fault } from "../events/reportTypes.ts"
+import type { Fault } from "./reporting.ts"
 import type { RateLimitedLog } from "./rateLimitedLog.ts"
 
 /** A fault is recurring if it has happened this many times within `period`. */

@@ -1,13 +1,10 @@
 import * as Latch from "effect/Latch"
 import { allChannels } from "../../../protocol/wire/linkFrames.ts"
-import { channels, isAppChannel } from "../../../protocol/wire/ownChannels.ts"
+import { isAppChannel, roundTripChannel } from "../../../protocol/wire/ownChannels.ts"
 import { type AnyFiber, type Intake, isBusy } from "../channel/intakes.ts"
 import { type Facts, type Kind, type Need, needOf } from "./gateRule.ts"
 import type { Gates } from "./gates.ts"
 import { closeReaders, Pace } from "./readerRule.ts"
-
-/** No gate applies to the requests of calls, so one on their channel only asks the members for a round trip. */
-const roundTrip = channels.requests
 
 /** One wait for some readers, which are about to be stopped. */
 export class Drain {
@@ -44,8 +41,8 @@ export class Drain {
     }
     const paces = [...this.readers.values()]
     const hasWork = paces.some((pace) => pace.isBusy)
-    if (hasWork) this.#gates.set(this, roundTrip, "paused")
-    const isKnown = this.#gates.isAnswered(roundTrip, true)
+    if (hasWork) this.#gates.set(this, roundTripChannel, "paused")
+    const isKnown = this.#gates.isAnswered(roundTripChannel, true)
     closeReaders(paces, { now, timeLeft: this.deadline - now, isWorking, isKnown })
     return hasWork
   }

@@ -1,7 +1,6 @@
 /** Lets other packages do their last work when a node leaves. */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { channels } from "../../../protocol/wire/ownChannels.ts"
 import type { Service } from "../service.ts"
 
 /**
@@ -13,12 +12,8 @@ export const beforeLeaving = Effect.fnUntraced(function* (
   work: Effect.Effect<void>,
   beforeDisconnect: Effect.Effect<void> = Effect.void
 ): Effect.fn.Return<void, never, Scope.Scope> {
-  const { shutdown } = cluster.unstableHandle()
+  const { shutdown } = cluster.unstableInternals()
   const finish = yield* Effect.cached(shutdown.waitFor(work))
   const remove = shutdown.join({ beforeDisconnect, finish })
   yield* Effect.addFinalizer(() => Effect.map(finish, remove))
 })
-
-/** Starts the calls that are waiting during a break. Servers do that as they stop, so only handlers that stop before their server need this. */
-export const startWaitingCalls = (cluster: Service): void =>
-  cluster.unstableHandle().mailboxes.finishChannel(channels.requests)

@@ -8,7 +8,6 @@
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
-import { channels } from "../../../protocol/wire/ownChannels.ts"
 import { timeoutWhileRunning } from "../../../safeguards/internal/whileRunning.ts"
 import type { AnyFiber } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
@@ -37,8 +36,7 @@ interface Parts {
 const leave = (engine: Engine, { release, stopDiscovery }: Parts, caller: AnyFiber): Effect.Effect<void> =>
   Effect.suspend(() => {
     const { links, mailboxes, shutdown } = engine
-    // Requests that are waiting during a break must not use up the time that the node has for leaving.
-    mailboxes.finishChannel(channels.requests)
+    for (const { beforeLeaving } of Array.from(shutdown.participants)) beforeLeaving?.()
     const unsent = new UnsentMessages(engine)
     const steps = Effect.gen(function* () {
       const finishing = shutdown.enter("finishing")
@@ -54,7 +52,7 @@ const leave = (engine: Engine, { release, stopDiscovery }: Parts, caller: AnyFib
       reportUnsent(engine)
       prepareReceipts(engine)
       engine.dispatch({ _tag: "Leave" })
-      yield* timeoutWhileRunning(links.drained, goodbyeTimeout)
+      yield* timeoutWhileRunning(links.drained, goodbyeTimeout, shutdown.timers.sleep)
       mailboxes.releaseGaps()
       engine.hub.end()
       links.hasLeft.openUnsafe()

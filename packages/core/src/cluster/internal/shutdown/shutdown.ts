@@ -16,6 +16,9 @@
  * `leaveAtExit.ts` says the same goodbye synchronously.
  */
 import * as Effect from "effect/Effect"
+import type * as Scope from "effect/Scope"
+import { isAppChannel } from "../../../protocol/wire/ownChannels.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import type { ShutdownTimers } from "../../../transport/internal/shutdownTimers.ts"
 import { isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
@@ -23,6 +26,9 @@ import { Budget } from "./budget.ts"
 import { everything, graphOf } from "./layerGraph.ts"
 import { ReaderDrain } from "./readerDrain.ts"
 import { Work } from "./work.ts"
+
+/** A link has no more channels than this. */
+const maxAwaitedChannels = 1_024
 
 export type Phase = "running" | "stopping" | "finishing" | "goodbye"
 
@@ -35,6 +41,8 @@ export interface Participant {
   readonly onStopping?: () => void
   /** Finishes the work that needs the app's own connections, because a stopping node's server is about to close those. It may run repeatedly. */
   readonly beforeDisconnect?: Effect.Effect<void>
+  /** Runs synchronously as `leave` begins, for work that must not use up the time that the node has for leaving. */
+  readonly beforeLeaving?: () => void
   /** Finishes the feature's work while the links are open. It never runs if the participant joins after `isLeaving`. */
   readonly finish?: Effect.Effect<void>
   /** The milliseconds that `finish` may take, if that is more than `drainTimeout`. */
@@ -52,11 +60,16 @@ export interface Participant {
 }
 
 /** The part of the shutdown that features use. */
-export type FeatureShutdown = Omit<Shutdown, "budget" | "enter" | "participants" | "readers">
+export type FeatureShutdown = Omit<
+  Shutdown,
+  "awaitSent" | "budget" | "enter" | "isAwaited" | "participants" | "readers"
+>
 
 export class Shutdown {
   readonly participants = new Set<Participant>()
   readonly timers: ShutdownTimers
+  /** The option of that name, in milliseconds. During a shutdown, use `timeLeft` instead. */
+  readonly drainTimeout: number
   readonly budget: Budget
   readonly readers: ReaderDrain
   /** Whether the process has had a signal to stop. If that signal begins the stop, this is set before any participant hears of it. */
@@ -64,11 +77,13 @@ export class Shutdown {
   readonly #engine: Engine
   #phase: Phase = "running"
   #hasCutOff = false
+  readonly #awaitedChannels = new Map<string, true>()
   readonly #work = { calls: new Work(), other: new Work() }
 
   constructor(engine: Engine) {
     const { drainTimeout } = engine.parts
     this.timers = engine.shutdownTimers
+    this.drainTimeout = drainTimeout
     this.#engine = engine
     this.budget = new Budget(this.timers, drainTimeout, () => this.isStopping)
     this.readers = new ReaderDrain(
@@ -88,11 +103,29 @@ export class Shutdown {
     return this.isStopping && this.#phase !== "stopping"
   }
 
+  /** Makes a leaving node wait for the queued frames of an extension, even if that has closed by then. */
+  awaitSent(channel: string): void {
+    remember(this.#awaitedChannels, channel, true, maxAwaitedChannels)
+  }
+
+  /** Whether a leaving node waits for the queued messages of a channel. */
+  isAwaited(channel: string): boolean {
+    return isAppChannel(channel) || this.#awaitedChannels.has(channel)
+  }
+
   /** Adds a participant, and returns a function that removes it. */
   join(participant: Participant): () => void {
     this.participants.add(participant)
     if (this.isStopping) participant.onStopping?.()
     return () => void this.participants.delete(participant)
+  }
+
+  /** Adds a participant until the scope closes. */
+  joinInScope(participant: Participant): Effect.Effect<void, never, Scope.Scope> {
+    return Effect.suspend(() => {
+      const remove = this.join(participant)
+      return Effect.addFinalizer(() => Effect.sync(remove))
+    })
   }
 
   /** Calls `listener` when the node begins to stop, or immediately if it has. Returns a function that cancels this. */

@@ -6,16 +6,12 @@
  * `drainTimeout`, and then reports the rest. A queue that it has to wait for accepts nothing more, so that a busy sender waits,
  * and then gets an error, instead of losing its last messages. All other channels keep working.
  *
- * The wait for a member also ends if that member goes down. Apart from the answers to
- * calls, gc's own messages are left out, because their features report a loss themselves.
+ * The wait for a member also ends if that member goes down. The frames of an
+ * extension are left out if it has declared that it deals with a loss itself.
  */
 import * as Effect from "effect/Effect"
-import { channels, presencePrefix, topicsPrefix } from "../../../protocol/wire/ownChannels.ts"
 import type { Link } from "../link/link.ts"
 import type { Engine } from "../node/engine.ts"
-
-const isDrained = (channel: string): boolean =>
-  channel !== channels.requests && !channel.startsWith(presencePrefix) && !channel.startsWith(topicsPrefix)
 
 /** The queue of one channel for one member. `accepted` counts the messages whose senders have carried on. */
 interface Unsent {
@@ -27,12 +23,14 @@ interface Unsent {
 }
 
 /** Writes what has credit, and returns the accepted messages that remain, for each member and channel. */
-const unsentOf = ({ links, state }: Engine): ReadonlyArray<Unsent> => {
+const unsentOf = ({ links, shutdown, state }: Engine): ReadonlyArray<Unsent> => {
   links.flush()
   return links.reachableNames.flatMap((peer) => {
     const isAlive = state.members.get(peer)?.state === "alive"
     const link = links.linkTo(peer) as Link
-    return link.queues.filter(({ channel }) => isDrained(channel)).map((queue) => ({ ...queue, peer, link, isAlive }))
+    return link.queues
+      .filter(({ channel }) => shutdown.isAwaited(channel))
+      .map((queue) => ({ ...queue, peer, link, isAlive }))
   })
 }
 

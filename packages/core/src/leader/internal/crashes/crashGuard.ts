@@ -22,6 +22,7 @@ import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import * as Scope from "effect/Scope"
 import { Cluster, type Service } from "../../../cluster/Cluster.ts"
+import { featureNodeOf } from "../../../cluster/internal/extension/opening.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
 import type { Member } from "../../../nodes/Member.ts"
 import { isStopping } from "../../../protocol/wire/ownKeys.ts"
@@ -75,7 +76,7 @@ export class CrashGuard {
     this.#clock = clock
     this.#publish = publisher(cluster, deathsPrefix + name, scope)
     const tallies = (): ReadonlyArray<Tally> =>
-      [this, ...jobsOn(cluster.unstableHandle()).guards].map(({ tally }) => tally)
+      [this, ...jobsOn(featureNodeOf(cluster)).guards].map(({ tally }) => tally)
     this.#admission = new Admission(name, self, this.tally, tallies)
     this.#recentUncaught = recentUncaught
   }
@@ -88,7 +89,7 @@ export class CrashGuard {
       // Only the member has the version of the app.
       const self = (yield* cluster.members).find((member) => member.self) ?? cluster.self
       const guard = new CrashGuard(name, cluster, yield* Clock.Clock, scope, yield* watchUncaught(cluster), self)
-      const all = jobsOn(cluster.unstableHandle()).guards.add(guard)
+      const all = jobsOn(featureNodeOf(cluster)).guards.add(guard)
       yield* Effect.addFinalizer(() => Effect.sync(() => all.delete(guard)))
       return guard
     }
@@ -122,14 +123,14 @@ export class CrashGuard {
   /** Call this when the process is told to stop. Its death then doesn't count, unless an uncaught error has come first. */
   onStopping(): void {
     if (!this.#conduct.onStopping(this.#recentUncaught())) return
-    this.#cluster.unstableHandle().fork(Effect.andThen(this.report, this.onOrderlyStop))
+    featureNodeOf(this.#cluster).fork(Effect.andThen(this.report, this.onOrderlyStop))
   }
 
   /** Call this if the process exits without leaving, because its work is never told to stop then. */
   onExit(): void {
     if (!this.#conduct.isWorking) return
     this.#conduct.onExit(this.#recentUncaught(), this.#now())
-    this.#cluster.unstableHandle().fork(this.report)
+    featureNodeOf(this.#cluster).fork(this.report)
   }
 
   /** Runs just before the candidate's entry goes. */
@@ -156,7 +157,7 @@ export class CrashGuard {
     const warn = Effect.sync(() => {
       if (report?.count === 0) return
       const text = `cannot tell the other candidates how many processes went down during ${this.#name}, because this node's metadata is full, so it may not be quarantined if it crashes them; use fewer leaders, schedules or metadata, or shorter names`
-      this.#cluster.unstableHandle().log.warn("no room for deaths", text, {})
+      featureNodeOf(this.#cluster).log("Warn", "no room for deaths", text, {})
     })
     return this.#publish(report && writeReport(report)).pipe(Effect.catch(() => warn))
   })

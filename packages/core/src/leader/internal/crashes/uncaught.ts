@@ -2,6 +2,7 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { Service } from "../../../cluster/Cluster.ts"
+import { featureNodeOf } from "../../../cluster/internal/extension/opening.ts"
 import { watchRejections } from "../../../os/internal/unhandledRejections.ts"
 import { type Uncaught, UncaughtErrors } from "./protocol/uncaughtErrors.ts"
 
@@ -18,8 +19,8 @@ const onUncaught = (): void => {
 /** Watches for uncaught errors until the scope closes, which doesn't change how the process handles them. */
 export const watchUncaught = (cluster: Service): Effect.Effect<RecentUncaught, never, Scope.Scope> =>
   Effect.gen(function* () {
-    const { clock, shutdown } = cluster.unstableHandle()
-    const now = (): number => clock.currentTimeMillisUnsafe()
+    const { shutdown, timing } = featureNodeOf(cluster)
+    const now = (): number => timing.clock.currentTimeMillisUnsafe()
     const errors = new UncaughtErrors()
     const watcher = (): void => errors.onException(now())
     if (watchers.add(watcher).size === 1) process.on("uncaughtExceptionMonitor", onUncaught)

@@ -1,10 +1,10 @@
 /** Counts the processes that have died in a row during a job. `../crashGuard.ts` explains the rule. */
-import { ownKeys } from "../../../../protocol/wire/ownKeys.ts"
+import { deathsEntry } from "../../../protocol/entryKinds.ts"
 import { countAtStake } from "./deploys.ts"
 import { type Deaths, quarantineOf } from "./quarantine.ts"
 
 /** The prefix of the metadata key in which a leader publishes its `Report`. */
-export const deathsPrefix: string = ownKeys.deaths.key
+export const deathsPrefix: string = deathsEntry.key
 
 /** What a leader leaves behind for its successor, in its metadata or in a store. */
 export interface Report extends Deaths {
@@ -26,7 +26,7 @@ export const writeReport = ({ at, count, isBusy }: Report): string =>
 
 /** Returns `undefined` if the text isn't a report. */
 export const readReport = (text = ""): Report | undefined => {
-  const parts = ownKeys.deaths.value.exec(text)
+  const parts = deathsEntry.value.exec(text)
   return parts === null ? undefined : { count: Number(parts[1]), at: Number(parts[2]), isBusy: parts[3] === "busy" }
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
-import { decodeActivity, encodeActivity } from "../../src/cluster/internal/events/activity.ts"
-import { scriptOf } from "../../src/cluster/internal/node/activityReport.ts"
+import { decodeActivity, encodeActivity } from "../../src/observer/internal/activity/format.ts"
+import { scriptOf } from "../../src/observer/internal/activity/answer.ts"
 import { maxPayload } from "../../src/protocol/wire/frames.ts"
 
 const call = { name: "a", isServed: true, answered: 1, failed: 0, cancelled: 0, unserved: 0, running: 0, time: 0.5 }

@@ -15,10 +15,11 @@
  *
  * Times are in milliseconds since 1970.
  */
-import type { Member } from "../../nodes/Member.ts"
-import { keysOfKind, ownKeys } from "../../protocol/wire/ownKeys.ts"
-import { remember } from "../../protocol/wire/remember.ts"
-import type { LeaderlessJob } from "./events/reportTypes.ts"
+import type { Member } from "../../../nodes/Member.ts"
+import { keysOfKind } from "../../../protocol/wire/ownKeys.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
+import { jobEntry, lostEntry } from "../../protocol/entryKinds.ts"
+import type { LeaderlessJob } from "../jobReports.ts"
 import { type Lost, readLostJobs } from "./lostJobs.ts"
 
 /** How long a node may take to become a candidate, and a job to start or move. */
@@ -55,7 +56,7 @@ interface Dropped {
 }
 
 const jobsOf = ({ metadata }: Node): ReadonlyArray<string> =>
-  keysOfKind(metadata, ownKeys.job).map((key) => key.slice(ownKeys.job.key.length))
+  keysOfKind(metadata, jobEntry).map((key) => key.slice(jobEntry.key.length))
 
 /** Returns the first word of a node's name, which usually says what kind of node it is, as in `worker-2@10.0.0.7`. */
 const kindOf = ({ name }: Lost["candidate"]): string => name.replace(/[^a-z].*/is, "")
@@ -106,7 +107,7 @@ export class LeaderlessJobs {
         if (!jobs.has(job)) this.#withdraw(job, member, now)
       }
       for (const job of jobs) this.#offer(job, member, now)
-      if (member.metadata[ownKeys.lostJobs.key] !== before?.metadata[ownKeys.lostJobs.key]) this.#adopt(member)
+      if (member.metadata[lostEntry.key] !== before?.metadata[lostEntry.key]) this.#adopt(member)
     }
     if (member.state === "stopping") this.#loseJobsOf(member, "left", now)
   }
@@ -173,7 +174,7 @@ export class LeaderlessJobs {
       candidates: new Map<string, boolean>(),
       leaderlessSince: undefined
     }))
-    job.candidates.set(member.name, member.metadata[ownKeys.job.key + name]?.endsWith("runs") === true)
+    job.candidates.set(member.name, member.metadata[jobEntry.key + name]?.endsWith("runs") === true)
     noteLeader(job, now)
   }
 

@@ -1,6 +1,7 @@
 /** The metadata entry in which members pass on the jobs that have lost their last candidate, and the schedules whose last run has failed. */
-import type { Member } from "../../nodes/Member.ts"
-import { ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
+import type { Member } from "../../../nodes/Member.ts"
+import { ownValue } from "../../../protocol/wire/ownKeys.ts"
+import { lostEntry } from "../../protocol/entryKinds.ts"
 
 /** A job whose last candidate has gone. `since` is in milliseconds since 1970. */
 export interface Lost {
@@ -59,7 +60,7 @@ const isRow = (row: unknown): row is Row =>
 
 /** An entry that isn't valid belongs to the app, and has no rows. */
 const rowsOf = (metadata: Member["metadata"]): ReadonlyArray<Row> => {
-  const value = ownValue(metadata, ownKeys.lostJobs)
+  const value = ownValue(metadata, lostEntry)
   try {
     return value === undefined ? [] : (JSON.parse(value) as ReadonlyArray<unknown>).filter(isRow)
   } catch {

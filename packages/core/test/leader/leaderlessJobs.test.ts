@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { LeaderlessJobs } from "../../src/cluster/internal/leaderlessJobs.ts"
+import { LeaderlessJobs } from "../../src/leader/internal/memory/leaderlessJobs.ts"
 import type { NodeName } from "../../src/nodes/NodeName.ts"
 
 const [minute, hour] = [60_000, 3_600_000]

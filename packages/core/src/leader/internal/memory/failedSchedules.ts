@@ -6,11 +6,11 @@
  * and the oldest member publishes it for the nodes that start later. The next leader inherits the failure, unless it has another
  * `appVersion`. The failure is forgotten after a successful run, or together with its job.
  */
-import type { Member } from "../../nodes/Member.ts"
-import { remember } from "../../protocol/wire/remember.ts"
+import type { Member } from "../../../nodes/Member.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import type { LeaderlessJobs } from "./leaderlessJobs.ts"
 import { type FailedRun, readFailedRuns } from "./lostJobs.ts"
-import { perNode } from "./perNode.ts"
+import { perNode } from "../../../cluster/internal/perNode.ts"
 
 /** The maximum number of failures that are remembered. */
 const maxFailures = 64

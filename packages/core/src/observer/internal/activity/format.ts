@@ -1,7 +1,7 @@
 /** The question of an observer about the activity of a node, and its report (GC/1 section 9). It has no payloads or topics. */
 import { isReadonlyObject } from "effect/Predicate"
-import type { Activity } from "./reportTypes.ts"
-import { fitting, parseReport } from "./reports.ts"
+import type { Activity } from "./types.ts"
+import { fitting, parseReport } from "../../../cluster/internal/events/reports.ts"
 
 export const activityQuestion = '{"about":"activity"}'
 
@@ -26,13 +26,14 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
   // The frame has no room to spare, so these lists take theirs from the calls.
   const troubles = { faults, pausedWork, jobFailures, leaderlessJobs }
   const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(troubles)))
-  // The caches take their room from the topics.
+  // The caches and extensions take their room from the topics.
   const caches = activity.caches && fitted(activity.caches, 8_000)
-  const topics = fitted(activity.topics, maxBytes - Buffer.byteLength(JSON.stringify({ caches })))
+  const extensions = activity.extensions && fitted(activity.extensions, 8_000)
+  const topics = fitted(activity.topics, maxBytes - Buffer.byteLength(JSON.stringify({ caches, extensions })))
   const discarded = activity.discarded.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
   const failingJobs = fitted(activity.failingJobs, 1_000)
   const contested = fitted(activity.contested, 600)
-  const lists = { calls, topics, caches, discarded, failingJobs, contested, ...troubles }
+  const lists = { calls, topics, caches, extensions, discarded, failingJobs, contested, ...troubles }
   return JSON.stringify({ activity: { ...activity, hostname, script, runtime, ...lists } })
 }
 
@@ -90,6 +91,14 @@ const cacheFields = [
 ]
 const isCache: Check = (row) => pick(row, cacheFields) !== undefined
 
+const isFigure: Check = (value) => typeof value === "number" && isAmount(Math.abs(value))
+
+const extensionFields = [
+  ...each("name", isText),
+  ...each("counts", (counts) => isReadonlyObject(counts) && Object.values(counts).every(isFigure))
+]
+const isExtension: Check = (row) => pick(row, extensionFields) !== undefined
+
 const nodeFields = [
   ...each("at", (value) => isAmount(value) && Number.isInteger(value)),
   ...each("hostname script runtime", isText),
@@ -102,6 +111,7 @@ const nodeFields = [
   ...each("jobFailures", optional(isListOf(isFailure))),
   ...each("leaderlessJobs", optional(isListOf(isLeaderless))),
   ...each("caches", optional(isListOf(isCache))),
+  ...each("extensions", optional(isListOf(isExtension))),
   ...each("failingJobs contested", isListOf(isText))
 ]
 const callFields = [

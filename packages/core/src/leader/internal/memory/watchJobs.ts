@@ -1,18 +1,16 @@
 /** Shows the jobs that nobody runs in a node's metrics and reports, and passes them and the failed schedules on to later members. */
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
-import * as ScopedRef from "effect/ScopedRef"
-import * as Stream from "effect/Stream"
+import { extendNode } from "../../../cluster/internal/extension/opening.ts"
+import type { Service } from "../../../cluster/internal/service.ts"
+import type { MemberChange } from "../../../cluster/internal/types/extension.ts"
 import { removeSeries } from "../../../metrics/internal/metricNode.ts"
 import { gauge } from "../../../metrics/NodeMetric.ts"
-import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
-import { ownKeys } from "../../../protocol/wire/ownKeys.ts"
-import type { LeaderlessJob } from "../events/reportTypes.ts"
-import { failedSchedulesOn } from "../failedSchedules.ts"
-import { LeaderlessJobs } from "../leaderlessJobs.ts"
-import { writeEntry } from "../lostJobs.ts"
-import type { NodeHandle } from "../nodeHandle.ts"
-import type { Service } from "../service.ts"
+import { deathsEntry, jobEntry, lostEntry, markEntry } from "../../protocol/entryKinds.ts"
+import type { LeaderlessJob } from "../jobReports.ts"
+import { failedSchedulesOn } from "./failedSchedules.ts"
+import { LeaderlessJobs } from "./leaderlessJobs.ts"
+import { writeEntry } from "./lostJobs.ts"
 
 const metric = "gc_job_leaderless_since_timestamp_seconds"
 
@@ -29,21 +27,18 @@ const interval = 1_000
 const isWorthShowing = ({ isOverdue, lastCandidate }: LeaderlessJob): boolean =>
   isOverdue || lastCandidate !== undefined
 
-/** Follows the jobs of all members, until the events end. */
-export const watchJobs = (
-  handle: NodeHandle,
-  { annotate, events, self }: Pick<Service, "annotate" | "events" | "self">
-): Effect.Effect<void> => {
-  const { clock, context, counters } = handle
+/** Follows the jobs of all members, until the node has left. */
+export const watchJobs = (cluster: Service): void => {
+  const extension = extendNode(cluster, { name: "lost", entries: [jobEntry, markEntry, deathsEntry, lostEntry] })
+  const { announce, context, self, timing, tools } = extension
   const jobs = new LeaderlessJobs()
-  const failures = failedSchedulesOn(handle)
-  const now = (): number => Math.floor(clock.currentTimeMillisUnsafe())
-  counters.leaderlessJobs = () => jobs.current(now())
+  const failures = failedSchedulesOn(extension)
+  const now = (): number => Math.floor(timing.clock.currentTimeMillisUnsafe())
+  tools.addRows("leaderlessJobs", () => jobs.current(now()))
   const changed = Latch.makeUnsafe()
   failures.onChange = () => void changed.openUnsafe()
 
-  const onEvent = ({ _tag, member }: ClusterEvent): void => {
-    if (_tag === "NameConflict" || _tag === "Removed") return
+  const onMember = ({ _tag, member }: MemberChange): void => {
     if (_tag === "Down" || _tag === "Left") jobs.onGone(member.name, _tag === "Left" ? "left" : "down", now())
     else {
       jobs.onMember(member, now())
@@ -58,17 +53,17 @@ export const watchJobs = (
     for (const [name, since] of next) leaderlessSince.set(context, since / 1_000, { name })
     shown = next
   }
-  const publish = (value: string | undefined) =>
-    value === undefined
-      ? Effect.succeed(value)
-      : annotate(ownKeys.lostJobs.key, value).pipe(
-          Effect.catch(({ message }) =>
-            Effect.logWarning(`new members won't learn which jobs have no leader or are failing: ${message}`)
-          ),
-          Effect.as(value)
+  const publish = (value: string | undefined): Effect.Effect<void> =>
+    announce(value).pipe(
+      Effect.catch(({ message }) =>
+        Effect.andThen(
+          Effect.logWarning(`new members won't learn which jobs have no leader or are failing: ${message}`),
+          publish(undefined)
         )
+      )
+    )
   const measuring = Effect.gen(function* () {
-    const published = yield* ScopedRef.make<string | undefined>(() => undefined)
+    let published: string | undefined
     for (;;) {
       changed.closeUnsafe()
       const current = jobs.current(now())
@@ -77,7 +72,7 @@ export const watchJobs = (
         jobs.isOldest(self.name) ? jobs.lost : new Map(),
         failures.toPublish(jobs, self.name, now())
       )
-      if (entry !== ScopedRef.getUnsafe(published)) yield* ScopedRef.set(published, publish(entry))
+      if (entry !== published) yield* publish((published = entry))
       // The next leader needs a failure without delay. Otherwise, time alone only changes something for a job that has no leader.
       if (!failures.isEmpty) yield* Effect.timeoutOption(changed.await, interval)
       else if (current.length === 0) yield* changed.await
@@ -85,9 +80,11 @@ export const watchJobs = (
     }
   })
 
-  const following = Stream.runForEach(events, (event) => Effect.sync(() => onEvent(event)))
-  return Effect.ensuring(
-    Effect.raceFirst(following, Effect.scoped(measuring)),
-    Effect.sync(() => show(new Map()))
+  const fiber = extension.fork(
+    Effect.ensuring(
+      measuring,
+      Effect.sync(() => show(new Map()))
+    )
   )
+  extension.listen({ onMember, onEnd: () => fiber.interruptUnsafe() })
 }
