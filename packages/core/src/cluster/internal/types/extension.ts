@@ -17,8 +17,8 @@ import type { ChannelError } from "../../ChannelError.ts"
 export type MemberChange = Exclude<ClusterEvent, { readonly _tag: "NameConflict" | "Removed" }>
 
 /**
- * The callbacks through which an extension hears of members and frames. They run synchronously, one at a time, and in the
- * order in which things have happened. Keep them short, and pass anything that has to wait to `fork`.
+ * The callbacks through which an extension hears of members and frames. They run synchronously, and one at a time. Keep them
+ * short, and pass anything that has to wait to `fork`.
  *
  * @category models
  * @since 0.7.0
@@ -27,6 +27,7 @@ export interface Listener {
   /**
    * Receives an `Up` for each current member, including your own node, and then every change, before your app sees it.
    * `announced` is the value that the member has passed to `announce`. It is `undefined` if there is none, or the member is gone.
+   * A new value comes with an `Updated`. After a `Down`, the same run of a member can come back with another `Up`.
    */
   readonly onMember?: (event: MemberChange, announced: string | undefined) => void
   /** Receives a frame. The frames of a member arrive at most once, after its `Up`, and before its `Down` or `Left`. */
@@ -87,12 +88,13 @@ export interface Extension {
   readonly listen: (listener: Listener) => () => void
   /**
    * Sends a frame if the link to a member has room for it now, and returns whether it did. Otherwise, `send` waits or tells you
-   * the reason. It always returns `false` for your own node, and for a frame of about 256 KiB or more.
+   * the reason. It always returns `false` for your own node, for anything but a `Uint8Array`, and for a frame of about 256 KiB or more.
    */
   readonly trySend: (node: string, frame: Uint8Array) => boolean
   /**
    * Sends a frame to a member or to your own node, and waits for a link and for room on it. It fails if the frame is too large,
-   * the member is gone, or the link breaks during the wait. Frames arrive in the order of your calls to `send` and `trySend`.
+   * the member is gone, or the link breaks during the wait. Frames arrive in the order in which you run these effects and
+   * call `trySend`.
    */
   readonly send: (node: string, frame: Uint8Array) => Effect.Effect<void, ChannelError>
   /**
@@ -104,7 +106,7 @@ export interface Extension {
   readonly onShutdown: (steps: ShutdownSteps) => void
   /**
    * Shows figures in `gcluster stats`, which adds up those of all nodes. `read` is only called when a tool asks, and returns up to 16
-   * numbers with names of up to 32 characters.
+   * finite numbers with names of up to 32 characters. If it throws or exceeds these limits, the node logs an error and reports none.
    */
   readonly report: (read: () => Readonly<Record<string, number>>) => void
 }
