@@ -159,6 +159,22 @@ describe("a schedule whose last run has failed", () => {
     }).pipe(quietly)
   )
 
+  it.effect("takes no room in the metadata that the app needs, and says so once a minute", () =>
+    Effect.gen(function* () {
+      const { failure, nodes, pass, warnings } = yield* failing(["c"])
+      const own = Effect.map(nodes.c.cluster.members, ([self]) => Object.entries(self!.metadata))
+      const needed = (yield* own).filter(([key]) => key !== "gc.lost").flat()
+      assert.strictEqual(yield* failure, "node@c")
+      yield* nodes.c.cluster.updateMetadata({ filler: "x".repeat(4_096 - needed.join("....").length - 20) })
+      yield* pass(30)
+      assert.notInclude((yield* own).flat(), "gc.lost")
+      assert.lengthOf(
+        warnings.filter((text) => text.includes("metadata is full")),
+        1
+      )
+    })
+  )
+
   it.effect("is forgotten once a deploy has removed it", () =>
     Effect.gen(function* () {
       const { define, failure, nodes, pass, restart } = yield* failing(["c"])

@@ -255,6 +255,28 @@ describe("a presence whose link has broken", () => {
     })
   )
 
+  it.effect("never shows an entry that has ended during a long outage", () =>
+    Effect.gen(function* () {
+      const { network, started } = yield* nodes(["a", "b", "c"])
+      const [atA, atB] = [yield* openNumbers(started[0]!), yield* openNumbers(started[1]!)]
+      const { lines } = yield* follow(atB)
+      const tick = yield* atA.publish("tick", 0)
+      yield* untilShown(atB, "a:tick=0")
+      yield* network.blackhole(["a", "b"])
+      const ghost = yield* held(atA.publish("ghost", 1))
+      yield* network.cut("a", "b")
+      yield* TestClock.adjust("20 seconds")
+      yield* ghost.end
+      yield* network.heal
+      // Frequent changes keep the first update from arriving together with the next one.
+      for (let value = 1; !(yield* textOf(atB)).match(/tick=[1-9]/); value++) {
+        yield* tick.update(value)
+        yield* TestClock.adjust(4)
+      }
+      assert.notInclude(lines.join(), "ghost")
+    })
+  )
+
   it.effect("delivers a write from the outage within 100 ms after the reader has reconnected", () =>
     Effect.gen(function* () {
       const { network, start } = yield* makeWorld()

@@ -151,6 +151,8 @@ export interface Declaration {
   readonly name: string
   /** The key of its metadata entry, if that isn't `gc.` and its name. */
   readonly key?: string
+  /** Whether that entry is dropped if anything else needs its room. */
+  readonly givesWay?: boolean
   /** The kinds of entry that it publishes, by which an error can say what has filled the metadata. */
   readonly entries?: ReadonlyArray<EntryKind>
   /** Whether it deals with lost frames itself, so that a leaving node needn't wait for those that are queued. */

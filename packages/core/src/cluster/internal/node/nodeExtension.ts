@@ -91,7 +91,7 @@ export const extend = (
   engine: Engine,
   node: Omit<NodeInternals, "channels" | "extend">,
   metadata: NodeMetadata,
-  { entries = [], name, key = `gc.${name}`, takesBreaks = false, toleratesLoss = false }: Declaration
+  { entries = [], givesWay = false, name, key = `gc.${name}`, takesBreaks = false, toleratesLoss = false }: Declaration
 ): OwnExtension | undefined => {
   const { breaks, hub, links, mailboxes } = engine
   const channel = ownPrefix + name
@@ -99,7 +99,7 @@ export const extend = (
   if (mailbox === undefined) return undefined
   if (!toleratesLoss) engine.shutdown.awaitSent(channel)
   metadata.declare(entries)
-  const setEntry = metadata.setterFor(key)
+  const setEntry = metadata.setterFor(key, givesWay)
   const sender = senderOf(engine, channel)
   let isClosed = false
   const isOpen = (): boolean => !isClosed && !hub.ended

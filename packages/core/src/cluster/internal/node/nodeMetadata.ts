@@ -12,6 +12,8 @@ import { show } from "../../../options/internal/optionValues.ts"
 interface Annotation {
   readonly key: string
   readonly value: string
+  /** Whether it is dropped rather than another entry refused. */
+  readonly givesWay?: boolean
 }
 
 /** Entries that are only published while nothing else needs their room. One that has been dropped doesn't come back. */
@@ -65,13 +67,13 @@ export class NodeMetadata implements SpareRoom {
   }
 
   /** Returns a function that sets an entry, replaces it without a gap, or removes it. A value that is refused changes nothing. */
-  setterFor(key: string): (value: string | undefined) => OptionInvalid | undefined {
+  setterFor(key: string, givesWay: boolean): (value: string | undefined) => OptionInvalid | undefined {
     let current: Annotation | undefined
     return (value) => {
       const before = current
       if (value === before?.value) return undefined
       // A listener for the change may set the entry again, so it has to be recorded first.
-      current = value === undefined ? undefined : { key, value }
+      current = value === undefined ? undefined : { key, value, givesWay }
       const refusal = this.#swap(before, current)
       if (refusal !== undefined) current = before
       return refusal
@@ -119,7 +121,7 @@ export class NodeMetadata implements SpareRoom {
 
   /**
    * Applies a change if the metadata stays within its size limit, even once an annotation ends and uncovers a longer
-   * value. It drops the newest spare entries to make room, and returns the broken rule if that isn't enough.
+   * value. It drops the newest spare entries to make room, then those that give way, and returns the broken rule if that isn't enough.
    */
   #change(
     given: Metadata,
@@ -135,7 +137,9 @@ export class NodeMetadata implements SpareRoom {
         this.republish()
         return undefined
       }
-      if (spare.length === 0) return validate(largest)
+      if (spare.length > 0) continue
+      const needed = annotations.filter((each) => each.givesWay !== true || !this.#annotations.includes(each))
+      return needed.length < annotations.length ? this.#change(given, needed, wanted) : validate(largest)
     }
   }
 

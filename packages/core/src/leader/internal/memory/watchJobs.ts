@@ -29,8 +29,10 @@ const isWorthShowing = ({ isOverdue, lastCandidate }: LeaderlessJob): boolean =>
 
 /** Follows the jobs of all members, until the node has left. */
 export const watchJobs = (cluster: Service): void => {
-  const extension = extendNode(cluster, { name: "lost", entries: [jobEntry, markEntry, deathsEntry, lostEntry] })
-  const { announce, context, self, timing, tools } = extension
+  // The entry is only for the tools, so a failing schedule must not take the room that the app needs.
+  const entries = [jobEntry, markEntry, deathsEntry, lostEntry]
+  const extension = extendNode(cluster, { name: "lost", entries, givesWay: true })
+  const { announce, context, log, self, timing, tools } = extension
   const jobs = new LeaderlessJobs()
   const failures = failedSchedulesOn(extension)
   const now = (): number => Math.floor(timing.clock.currentTimeMillisUnsafe())
@@ -38,7 +40,18 @@ export const watchJobs = (cluster: Service): void => {
   const changed = Latch.makeUnsafe()
   failures.onChange = () => void changed.openUnsafe()
 
-  const onMember = ({ _tag, member }: MemberChange): void => {
+  const warnOfNoRoom = (): void => {
+    const text =
+      "other members won't learn which jobs have no leader or are failing, because this node's metadata is full; use fewer leaders, schedules or metadata, or shorter names"
+    log("Warn", "lost jobs", text)
+  }
+
+  let isAnnounced = false
+  const onMember = ({ _tag, member }: MemberChange, announced: string | undefined): void => {
+    if (member.self && isAnnounced && announced === undefined) {
+      isAnnounced = false
+      warnOfNoRoom()
+    }
     if (_tag === "Down" || _tag === "Left") jobs.onGone(member.name, _tag === "Left" ? "left" : "down", now())
     else {
       jobs.onMember(member, now())
@@ -53,15 +66,11 @@ export const watchJobs = (cluster: Service): void => {
     for (const [name, since] of next) leaderlessSince.set(context, since / 1_000, { name })
     shown = next
   }
-  const publish = (value: string | undefined): Effect.Effect<void> =>
-    announce(value).pipe(
-      Effect.catch(({ message }) =>
-        Effect.andThen(
-          Effect.logWarning(`new members won't learn which jobs have no leader or are failing: ${message}`),
-          publish(undefined)
-        )
-      )
-    )
+  const publish = Effect.fnUntraced(function* (value: string | undefined) {
+    isAnnounced = false
+    if (yield* Effect.isSuccess(announce(value))) isAnnounced = value !== undefined
+    else yield* Effect.map(Effect.orDie(announce(undefined)), warnOfNoRoom)
+  })
   const measuring = Effect.gen(function* () {
     let published: string | undefined
     for (;;) {
