@@ -49,3 +49,19 @@ test("a counter in three processes appears in gcluster stats, outlasts a flood, 
   }
   for (const child of children) expect(child.stdout).not.toMatch(/^Down /m)
 })
+
+test("a node with a long backlog of slow frames outlasts the leave of their sender, and then leaves in time itself", async () => {
+  const a = await start()
+  const b = await start(a.address)
+  const c = await start(a.address, b.address)
+  await Promise.all([a, c].map(({ child }) => child.said(`Up ${b.name}`)))
+  // Each flood takes 20 seconds.
+  for (const { child } of [a, c]) child.type(`flood ${b.name} 4000`)
+  await b.child.said("handled 100.")
+  expect(await c.child.stop("SIGTERM", 30_000)).toMatchObject({ code: 0 })
+  await b.child.until("it had handled more", () => b.child.stdout.includes("handled 1500."), 60_000)
+  expect(await b.child.stop("SIGTERM", 20_000)).toMatchObject({ code: 0 })
+  await a.child.said(`Left ${b.name}`)
+  expect(a.child.stdout).not.toMatch(/^Down /m)
+  expect(b.child.stdout + b.child.stderr).toContain("stopped waiting for the extension example.slow")
+})

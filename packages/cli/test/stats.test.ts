@@ -111,7 +111,9 @@ describe("gcluster stats", () => {
   it.effect("adds up the latest figures of an extension, and prints their names as text", () =>
     Effect.gen(function* () {
       const members = [member("a", ["extended"]), member("b", ["extended"]), member("c", ["idle"])]
-      const { lines, records } = listStats(yield* measured(members), nothing, 0)
+      const result = yield* measured(members)
+      const { lines, records } = listStats(result, nothing, 0)
+      assert.match(listByNode(result, "acme.limits").lines[3] ?? "", /^acme.limits +b@web +taken +20$/)
       const cells = lines.slice(5).map((line) => line.split(/ {2,}/))
       assert.deepStrictEqual(cells.slice(0, 2), [
         ["EXTENSION", "FIGURE", "NODES", "TOTAL"],

@@ -39,5 +39,5 @@ export const make: (name: string) => Effect.Effect<Extension, ChannelError | Opt
       return yield* new OptionInvalid({ key: "name", value: show(name), expected })
     }
     const taken = "this extension is already open on this node; reuse it, or close it first"
-    return guarded(name, yield* openExtension(yield* Cluster, { name, takesBreaks: true }, taken))
+    return guarded(name, yield* openExtension(yield* Cluster, { name }, taken))
   })

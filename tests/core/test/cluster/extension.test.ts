@@ -95,6 +95,29 @@ describe("an extension", () => {
       })
   )
 
+  it.effect("gets the frames of a member before its next value, and its goodbye before the withdrawal", () =>
+    Effect.gen(function* () {
+      const { a, b } = yield* pair()
+      const [{ close, extension }, { heard }] = [yield* recording(a), yield* recording(b)]
+      for (const value of ["1", "2"]) {
+        yield* extension.announce(value)
+        extension.trySend("b@b", Buffer.from(`format ${value}`))
+      }
+      extension.onShutdown({ goodbye: Effect.orDie(extension.send("b@b", Buffer.from("goodbye"))) })
+      yield* advancing(close)
+      yield* soon
+      assert.deepStrictEqual(heard, ["Up -", "Updated 1", "format 1", "Updated 2", "format 2", "goodbye", "Updated -"])
+    })
+  )
+
+  it.effect("is told of a misspelled callback, and of a step that isn't an effect", () =>
+    Effect.gen(function* () {
+      const extension = yield* open((yield* pair()).a)
+      assert.throws(() => extension.listen({ onMessage: () => {} } as never), /onMessage/)
+      assert.throws(() => extension.onShutdown({ goodbye: async () => {} } as never), /goodbye .* must be an effect/)
+    })
+  )
+
   it.effect("may reuse the bytes of a frame on both sides, and is told why a frame can't be sent", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair({ maxMessageSize: 2_000 })
@@ -116,7 +139,8 @@ describe("an extension", () => {
         ["b@b", "text" as never, "expected a Uint8Array"],
         ["c@c", buffer, "there is no link to that node"]
       ] as const) {
-        assert.isFalse(sender.trySend(node, frame))
+        if (typeof frame === "string") assert.throws(() => sender.trySend(node, frame), reason)
+        else assert.isFalse(sender.trySend(node, frame))
         assert.include(yield* messageOf(sender.send(node, frame)), reason)
       }
       assert.deepStrictEqual(yield* seenBy(a), ["a", "b"])
@@ -203,8 +227,8 @@ describe("an extension", () => {
       yield* advancing(a.cluster.leave)
       assert.closeTo(extension.now() - startedAt, 3_000, 200)
       assert.deepStrictEqual(
-        a.warnings.map((each) => /the (\w+) step of the extension acme.test/.exec(each)?.[1]),
-        ["finish", "goodbye"]
+        a.warnings.map((each) => /the extension acme.test to (finish|say goodbye)/.exec(each)?.[1]),
+        ["finish", "say goodbye"]
       )
     })
   )

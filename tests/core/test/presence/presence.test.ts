@@ -264,14 +264,16 @@ describe("a presence whose link has broken", () => {
       yield* untilShown(atB, "a:tick=0")
       yield* network.blackhole(["a", "b"])
       const ghost = yield* held(atA.publish("ghost", 1))
+      yield* soon
       yield* network.cut("a", "b")
       yield* TestClock.adjust("20 seconds")
       yield* ghost.end
+      yield* TestClock.adjust("40 seconds")
       yield* network.heal
       // Frequent changes keep the first update from arriving together with the next one.
       for (let value = 1; !(yield* textOf(atB)).match(/tick=[1-9]/); value++) {
         yield* tick.update(value)
-        yield* TestClock.adjust(4)
+        yield* TestClock.adjust(15)
       }
       assert.notInclude(lines.join(), "ghost")
     })

@@ -7,7 +7,7 @@ import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Semaphore from "effect/Semaphore"
 import * as Stream from "effect/Stream"
-import { type ExtensionRow, extensionRows } from "./extensions.ts"
+import { type ExtensionFigure, extensionFigures } from "./extensions.ts"
 
 /** Reports come 2 seconds apart, so three of them cover 4 seconds. */
 const reportsPerNode = 3
@@ -31,7 +31,7 @@ const notAsked = "there was no time left to ask it, because other nodes did not 
 export interface Measured {
   readonly members: ReadonlyArray<Member>
   readonly figures: Figures
-  readonly extensions: ReadonlyArray<ExtensionRow>
+  readonly extensions: ReadonlyArray<ExtensionFigure>
   /** Why the figures leave out a member, by its name. */
   readonly reasons: ReadonlyMap<string, string>
 }
@@ -106,7 +106,7 @@ export const measure = Effect.fnUntraced(function* (
   return {
     members,
     figures: history.figuresOf(members, now, overdue),
-    extensions: extensionRows(latest.values()),
+    extensions: extensionFigures(latest),
     reasons
   }
 })

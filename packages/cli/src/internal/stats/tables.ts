@@ -9,6 +9,7 @@ import {
 import { nameOf, recordOfPeer } from "../print/printPeerStatus.ts"
 import { type Listing, tableOf } from "../listings.ts"
 import { paint, printable } from "../output.ts"
+import { extensionRows } from "./extensions.ts"
 import type { Measured } from "./measure.ts"
 import type { Survey } from "./survey.ts"
 
@@ -21,6 +22,9 @@ const figure = (value: number | undefined): string => {
   if (value > 0 && value < 0.05) return "<0.1"
   return value.toFixed(value > 0 && value < 9.95 ? 1 : 0)
 }
+
+/** Shows the figure of an extension, whose unit is unknown. */
+const exact = (value: number): string => String(Number(value.toFixed(3)))
 
 const scaled = (value: number | undefined, factor: number | undefined): number | undefined =>
   value === undefined || factor === undefined ? undefined : value * factor
@@ -100,6 +104,7 @@ const hintOf = ({ members, reasons }: Measured): string => {
 /** Lists the nodes, missing peers, calls, topics, caches, extensions and jobs of a cluster, followed by its problems. */
 export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, now: number): Listing => {
   const { caches, calls, problems, topics } = measured.figures
+  const extensions = extensionRows(measured.extensions)
   const labelOf = labelsOf(measured)
   const nodes = measured.figures.nodes
     .map((row, index) => ({ ...row, startedAt: measured.members[index]?.generation ?? now }))
@@ -135,7 +140,7 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
     ],
     [
       ["EXTENSION", "FIGURE", "NODES", "TOTAL"],
-      measured.extensions.map((row) => [row.name, row.figure, String(row.nodes), String(Number(row.total.toFixed(3)))])
+      extensions.map((row) => [row.name, row.figure, String(row.nodes), exact(row.total)])
     ]
   ]
   return {
@@ -145,7 +150,7 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
       ...calls.map((row) => recordOf("call", row)),
       ...topics.map((row) => recordOf("topics", row)),
       ...caches.map((row) => recordOf("cache", row)),
-      ...measured.extensions.map((row) => recordOf("extension", row)),
+      ...extensions.map((row) => recordOf("extension", row)),
       ...jobs.records.map((job) => recordOf("job", job)),
       ...problems.map((problem) => recordOfProblem(problem, labelOf))
     ],
@@ -159,7 +164,7 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
   }
 }
 
-/** Lists each node's share of a call or a set of topics. A name without its prefix, such as `call.`, may match several. */
+/** Lists each node's share of a call, a set of topics or an extension. A name without its prefix, such as `call.`, may match several. */
 export const listByNode = (measured: Measured, given: string): Listing => {
   const { callsByNode, problems, topicsByNode } = measured.figures
   const labelOf = labelsOf(measured)
@@ -172,6 +177,7 @@ export const listByNode = (measured: Measured, given: string): Listing => {
     )
   const calls = matching(callsByNode, [given, `call.${given}`, `rpc.${given}`])
   const topics = matching(topicsByNode, [given, given.replace(/^topics\./, "")])
+  const extensions = measured.extensions.filter(({ name }) => name === given)
   const own = problems.filter(
     (problem) =>
       (problem.kind === "failing" || problem.kind === "dropping") &&
@@ -180,9 +186,10 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const start = (row: (typeof calls | typeof topics)[number]): Array<string> => [row.name, row.node, row.version ?? ""]
   const tables: ReadonlyArray<Table> = [
     [["CALL", "NODE", "VERSION", ...callTitles], calls.map((row) => [...start(row), ...callCells(row)])],
-    [["TOPICS", "NODE", "VERSION", ...topicsTitles], topics.map((row) => [...start(row), ...topicsCells(row)])]
+    [["TOPICS", "NODE", "VERSION", ...topicsTitles], topics.map((row) => [...start(row), ...topicsCells(row)])],
+    [["EXTENSION", "NODE", "FIGURE", "VALUE"], extensions.map((row) => [row.name, row.node, row.figure, exact(row.value)])]
   ]
-  const records = [...calls.map((row) => recordOf("call", row)), ...topics.map((row) => recordOf("topics", row))]
+  const records = [...calls.map((row) => recordOf("call", row)), ...topics.map((row) => recordOf("topics", row)), ...extensions.map((row) => recordOf("extension", row))]
   const missing = `no member has a call or a set of topics named ${JSON.stringify(given)}; run "gcluster stats" to list them`
   return {
     records: [...records, ...own.map((problem) => recordOfProblem(problem, labelOf))],

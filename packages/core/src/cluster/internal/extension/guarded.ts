@@ -2,23 +2,31 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
+import { expectKnown } from "../../../errors/internal/knownOptions.ts"
 import { isBytes } from "../../../protocol/wire/bytes.ts"
 import { textOf } from "../../../safeguards/internal/foreign.ts"
 import { withoutContext } from "../../../safeguards/internal/noContext.ts"
 import { ChannelError, EncodeFailed, MessageTooLarge } from "../../ChannelError.ts"
-import type { Extension } from "../types/extension.ts"
+import type { Extension, Listener } from "../types/extension.ts"
+import { OrderedReading } from "./orderedReading.ts"
 import type { OwnExtension } from "./privateParts.ts"
 
 const maxCounts = 16
 const maxCountName = 32
 
+const notBytes = "expected a Uint8Array; encode the value yourself"
+
 /** Checks what `report` has returned. */
 const checkCounts = (counts: Readonly<Record<string, number>>): Readonly<Record<string, number>> => {
+  if (counts instanceof Promise) throw new TypeError("expected numbers, but got a promise; keep the figures in memory")
   const entries = Object.entries(counts)
-  const isValid = ([key, value]: readonly [string, number]): boolean =>
-    key.length <= maxCountName && typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER
-  if (entries.length <= maxCounts && entries.every(isValid)) return Object.fromEntries(entries)
-  throw new RangeError(`expected up to ${maxCounts} finite numbers with names of up to ${maxCountName} characters`)
+  if (entries.length > maxCounts) throw new RangeError(`expected up to ${maxCounts} figures, but got ${entries.length}`)
+  for (const [key, value] of entries) {
+    if (key.length <= maxCountName && typeof value === "number" && Math.abs(value) <= Number.MAX_SAFE_INTEGER) continue
+    const expected = `a finite number with a name of up to ${maxCountName} characters`
+    throw new RangeError(`expected ${expected}, but ${textOf(key)} is ${textOf(value)}`)
+  }
+  return Object.fromEntries(entries)
 }
 
 /** Returns the public part of an extension, which copies and checks frames, and logs the failures of callbacks and fibers. */
@@ -43,21 +51,57 @@ export const guarded = (name: string, own: OwnExtension): Extension => {
       }
     }
 
-  const logged = (part: string, effect: Effect.Effect<void> = Effect.void): Effect.Effect<void> =>
-    Effect.catchCause(effect, (cause) =>
+  const logged = (part: string, effect: Effect.Effect<void> = Effect.void): Effect.Effect<void> => {
+    if (!Effect.isEffect(effect))
+      throw new TypeError(
+        `${part} of an extension must be an effect; wrap a function with Effect.sync or Effect.promise`
+      )
+    return Effect.catchCause(effect, (cause) =>
       Effect.sync(() => void (Cause.hasInterruptsOnly(cause) || logFailure(part, cause)))
     )
+  }
 
   const fibers = new Set<Fiber.Fiber<void>>()
   own.listen({ onEnd: () => fibers.forEach((fiber) => fiber.interruptUnsafe()) })
 
   const problemOf = (frame: Uint8Array): ChannelError["reason"] | undefined => {
-    if (!isBytes(frame)) return new EncodeFailed({ detail: "expected a Uint8Array; encode the value yourself" })
+    if (!isBytes(frame)) return new EncodeFailed({ detail: notBytes })
     const bytes = frame.byteLength
     return bytes > maxMessageSize ? new MessageTooLarge({ bytes, limit: maxMessageSize }) : undefined
   }
 
+  const onUnwanted = (peer: string): void => {
+    own.tools.countDiscarded(channel, "unclaimed")
+    own.log(
+      "Warn",
+      `extension ${name} unread`,
+      `dropped a frame for the extension ${name}, because it has no onFrame`,
+      { peer }
+    )
+  }
+
   let isListening = false
+  const listen = (listener: Listener): (() => void) => {
+    expectKnown(listener, ["onMember", "onFrame", "onLinkBreak", "onEnd"])
+    if (isListening) throw new Error(`the extension ${name} is already listening; pass all callbacks to one listen()`)
+    isListening = true
+    const onMember = guard("onMember", listener.onMember)
+    const onFrame = guard("onFrame", listener.onFrame ?? onUnwanted)
+    const onLinkBreak = guard("onLinkBreak", listener.onLinkBreak)
+    const reading = new OrderedReading(own.reading, (from, frame) => onFrame(from, new Uint8Array(frame)))
+    const catchUp = own.listen({
+      onMember: (event, announced) => reading.inOrder(() => onMember(event, announced)),
+      onLinkBreak: (node) => reading.inOrder(() => onLinkBreak(node)),
+      onEnd: () => {
+        reading.stop()
+        guard("onEnd", listener.onEnd)()
+      }
+    })
+    own.onShutdown({ finish: Effect.callback((resume) => reading.inOrder(() => resume(Effect.void))) })
+    reading.start(catchUp)
+    return catchUp
+  }
+
   return {
     self,
     maxMessageSize,
@@ -72,30 +116,24 @@ export const guarded = (name: string, own: OwnExtension): Extension => {
       return fiber
     },
     log: (level, key, text, fields) => own.log(level, `extension ${name} ${key}`, text, { extension: name, ...fields }),
-    listen: ({ onEnd, onFrame, onLinkBreak, onMember }) => {
-      if (isListening) throw new Error(`the extension ${name} is already listening; pass all callbacks to one listen()`)
-      isListening = true
-      const receive = guard("onFrame", onFrame)
-      return own.listen({
-        onMember: guard("onMember", onMember),
-        // Without a callback, the frames stay unread, and the node warns of that.
-        ...(onFrame !== undefined && { onFrame: (from, frame) => receive(from, new Uint8Array(frame)) }),
-        onLinkBreak: guard("onLinkBreak", onLinkBreak),
-        onEnd: guard("onEnd", onEnd)
-      })
+    listen,
+    trySend: (node, frame) => {
+      if (!isBytes(frame)) throw new TypeError(notBytes)
+      return isOpen() && frame.byteLength <= maxMessageSize && own.trySend(node, new Uint8Array(frame))
     },
-    trySend: (node, frame) => isOpen() && problemOf(frame) === undefined && own.trySend(node, new Uint8Array(frame)),
     send: (node, frame) => {
       const reason = problemOf(frame)
       if (reason === undefined) return own.send(node, new Uint8Array(frame))
       return Effect.fail(new ChannelError({ channel, node: textOf(node), reason }))
     },
-    onShutdown: ({ finish, goodbye, onStopping }) =>
+    onShutdown: (steps) => {
+      expectKnown(steps, ["onStopping", "finish", "goodbye"])
       own.onShutdown({
-        onStopping: guard("onStopping", onStopping),
-        finish: logged("finish", finish),
-        goodbye: logged("goodbye", goodbye)
-      }),
+        onStopping: guard("onStopping", steps.onStopping),
+        finish: logged("finish", steps.finish),
+        goodbye: logged("goodbye", steps.goodbye)
+      })
+    },
     report: (read) => {
       const readSafely = guard("report", () => checkCounts(read()))
       own.report(() => readSafely() ?? {})

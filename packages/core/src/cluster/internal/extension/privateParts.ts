@@ -100,7 +100,7 @@ export interface Links {
 
 /** The frames of a channel, for a feature that runs the app's code for each, and so has to read them at its own pace. */
 export interface Reading {
-  readonly mailbox: Pick<Mailbox, "finish" | "hasBacklog" | "listener" | "next">
+  readonly mailbox: Pick<Mailbox, "arrived" | "backlog" | "finish" | "hasBacklog" | "listener" | "next">
   /** Keeps the frames of all other channels waiting, or lets them go on. */
   readonly holdOthers: (isHeld: boolean) => void
   /** Whether the node is processing a protocol input right now, as it is while it publishes membership events. */
@@ -155,10 +155,8 @@ export interface Declaration {
   readonly givesWay?: boolean
   /** The kinds of entry that it publishes, by which an error can say what has filled the metadata. */
   readonly entries?: ReadonlyArray<EntryKind>
-  /** Whether it deals with lost frames itself, so that a leaving node needn't wait for those that are queued. */
+  /** Whether it deals with lost frames itself, so that neither a leaving node nor `close` waits for those that are queued. */
   readonly toleratesLoss?: boolean
-  /** Whether `onFrame` may be slow, so that frames have to wait during the node's breaks. */
-  readonly takesBreaks?: boolean
 }
 
 /** The channels of the app, on which `Channel` and `@gc/node` are built. No feature uses them. */

@@ -4,17 +4,21 @@ import * as Stream from "effect/Stream"
 import { frameCost } from "../../../protocol/channel/sendWindow.ts"
 import { ownPrefix } from "../../../protocol/wire/ownChannels.ts"
 import { soon } from "../../../safeguards/internal/soon.ts"
+import { timeoutWhileRunning } from "../../../safeguards/internal/whileRunning.ts"
 import { ChannelError, NotConnected } from "../../ChannelError.ts"
 import { senderOf } from "../channel/byteChannel.ts"
 import type { Mailbox } from "../channel/mailbox.ts"
 import { eventOf } from "../events/publicView.ts"
 import type { Declaration, NodeInternals, OwnExtension, OwnListener } from "../extension/privateParts.ts"
 import { LinkWaits } from "./linkWaits.ts"
-import { joinWithSteps } from "../shutdown/extensionSteps.ts"
+import { type JoinedSteps, joinWithSteps } from "../shutdown/extensionSteps.ts"
 import type { Message } from "../types/channel.ts"
 import type { MemberChange } from "../types/extension.ts"
 import type { Engine } from "./engine.ts"
 import type { NodeMetadata } from "./nodeMetadata.ts"
+
+/** How long an extension that closes waits for its last frames to be written, in milliseconds. */
+const flushTimeout = 1_000
 
 /** Passes the member events to a listener as they happen. `catchUp` passes on those that are waiting, and `end` stops. */
 const followMembers = (
@@ -57,33 +61,16 @@ const followMembers = (
 }
 
 /** Passes each frame of a mailbox to a listener, after the member events that came before it. */
-const followFrames = (
-  mailbox: Mailbox,
-  breaks: Engine["breaks"] | undefined,
-  catchUp: () => void,
-  onFrame: NonNullable<OwnListener["onFrame"]>
-): void => {
+const followFrames = (mailbox: Mailbox, catchUp: () => void, onFrame: NonNullable<OwnListener["onFrame"]>): void => {
   const pass = ({ from, message }: Message<Uint8Array>): true => {
     onFrame(from, message)
     return true
   }
-  let isReading = false
-  const read = (mayWait: boolean): void => {
-    if (isReading) return
-    isReading = true
-    try {
-      catchUp()
-      do {
-        if (mayWait && breaks?.isDue() === true) return breaks.after(readWithBreaks)
-      } while (mailbox.next(pass) === true)
-    } finally {
-      isReading = false
-    }
+  mailbox.listener = () => {
+    catchUp()
+    while (mailbox.next(pass) === true);
   }
-  const readWithBreaks = (): void => read(true)
-  mailbox.listener = readWithBreaks
-  if (breaks !== undefined) mailbox.finish = () => read(false)
-  readWithBreaks()
+  mailbox.listener()
 }
 
 /** Opens an extension. Returns `undefined` if its name is taken. */
@@ -91,26 +78,45 @@ export const extend = (
   engine: Engine,
   node: Omit<NodeInternals, "channels" | "extend">,
   metadata: NodeMetadata,
-  { entries = [], givesWay = false, name, key = `gc.${name}`, takesBreaks = false, toleratesLoss = false }: Declaration
+  { entries = [], givesWay = false, name, key = `gc.${name}`, toleratesLoss = false }: Declaration
 ): OwnExtension | undefined => {
-  const { breaks, hub, links, mailboxes } = engine
+  const { breaks, hub, links, mailboxes, shutdown } = engine
   const channel = ownPrefix + name
   const mailbox = mailboxes.open(channel)
   if (mailbox === undefined) return undefined
-  if (!toleratesLoss) engine.shutdown.awaitSent(channel)
+  if (!toleratesLoss) shutdown.awaitSent(channel)
   metadata.declare(entries)
   const setEntry = metadata.setterFor(key, givesWay)
   const sender = senderOf(engine, channel)
   let isClosed = false
   const isOpen = (): boolean => !isClosed && !hub.ended
   const waits = new LinkWaits(engine, isOpen)
-  /** What has to run before the extension closes, and what has to be undone then. */
-  const lastSteps: Array<Effect.Effect<void>> = []
+  const joined: Array<JoinedSteps> = []
+  /** What has to be undone when the extension closes. */
   const endings: Array<() => void> = []
+
+  /** Writes the queued frames, which a change of the metadata would overtake. Returns whether none is left waiting for credit. */
+  const flush = (): boolean => {
+    const isWaiting = (to: string): boolean =>
+      links.linkTo(to)?.queues.some((queue) => queue.channel === channel) === true
+    const waiting = links.reachableNames.filter(isWaiting)
+    for (const to of waiting) links.linkTo(to)?.flush()
+    return !waiting.some(isWaiting)
+  }
+
+  const runSteps = (step: "finish" | "goodbye"): Effect.Effect<void> =>
+    Effect.forEach(joined, (steps) => steps[step], { concurrency: "unbounded", discard: true })
+
+  const lastSteps = Effect.gen(function* () {
+    yield* runSteps("finish")
+    yield* runSteps("goodbye")
+    // The frames that are still waiting after this are sent anyway, but after the withdrawal.
+    if (!hub.ended && !flush())
+      yield* timeoutWhileRunning(shutdown.readers.poller.until(flush), flushTimeout, shutdown.timers.sleep)
+  })
 
   const release = (): void => {
     if (isClosed) return
-    mailbox.finish?.()
     isClosed = true
     for (const end of endings) end()
     mailboxes.close(channel)
@@ -129,8 +135,7 @@ export const extend = (
       endings.push(end)
       if (isClosed) end()
       catchUp()
-      if (listener.onFrame !== undefined)
-        followFrames(mailbox, takesBreaks ? breaks : undefined, catchUp, listener.onFrame)
+      if (listener.onFrame !== undefined) followFrames(mailbox, catchUp, listener.onFrame)
       return catchUp
     },
     trySend: (to, frame) =>
@@ -148,16 +153,21 @@ export const extend = (
     awaitLink: (to) => waits.until(to),
     announce: (value) =>
       Effect.suspend(() => {
-        const refusal = isClosed ? undefined : setEntry(value)
+        if (isClosed) return Effect.void
+        flush()
+        const refusal = setEntry(value)
         return refusal === undefined ? Effect.void : Effect.fail(refusal)
       }),
     onShutdown: (steps) => {
-      const { leave, run } = joinWithSteps(engine.shutdown, steps, (step) => {
-        const text = `stopped waiting for the ${step} step of the extension ${name}, because it did not end in time`
-        engine.log.warn(`${step} ${name}`, text, {})
+      const own = joinWithSteps(shutdown, steps, (step) => {
+        const work =
+          step === "finish"
+            ? "finish its work and its frames; make those faster, or raise drainTimeout"
+            : "say goodbye; make that step faster"
+        engine.log.warn(`${step} ${name}`, `stopped waiting for the extension ${name} to ${work}`, {})
       })
-      lastSteps.push(run)
-      endings.push(leave)
+      joined.push(own)
+      endings.push(own.leave)
     },
     report: (read) => void endings.push(node.tools.addRows("extensions", () => [{ name, counts: read() }])),
     reading: {
@@ -168,10 +178,6 @@ export const extend = (
       intakes: mailboxes.intakes
     },
     spareRoom: metadata,
-    close: Effect.suspend(() =>
-      lastSteps.length === 0
-        ? Effect.sync(release)
-        : Effect.ensuring(Effect.all(lastSteps, { concurrency: "unbounded", discard: true }), Effect.sync(release))
-    )
+    close: toleratesLoss ? Effect.sync(release) : Effect.ensuring(lastSteps, Effect.sync(release))
   }
 }

@@ -6,15 +6,21 @@ import type { Shutdown } from "./shutdown.ts"
 /** How long an extension may take for its last frames, in milliseconds. */
 const goodbyeTimeout = 1_000
 
+export interface JoinedSteps {
+  readonly finish: Effect.Effect<void>
+  readonly goodbye: Effect.Effect<void>
+  readonly leave: () => void
+}
+
 /**
- * Adds the steps of an extension to a shutdown. An Effect app closes its layers before its node leaves, so `run` runs them
- * earlier. Either way, each runs once. `onLate` is told of a step that was cut off.
+ * Adds the steps of an extension to a shutdown. An Effect app closes its layers before its node leaves, so the returned
+ * steps can be run earlier. Either way, each runs once. `onLate` is told of a step that was cut off.
  */
 export const joinWithSteps = (
   shutdown: Shutdown,
   steps: ShutdownSteps,
   onLate: (step: "finish" | "goodbye") => void
-): { readonly run: Effect.Effect<void>; readonly leave: () => void } => {
+): JoinedSteps => {
   const once = (
     step: "finish" | "goodbye",
     limit: (work: Effect.Effect<void>) => Effect.Effect<void>
@@ -26,5 +32,5 @@ export const joinWithSteps = (
   }
   const finish = once("finish", (work) => shutdown.waitFor(work))
   const goodbye = once("goodbye", (work) => timeoutWhileRunning(work, goodbyeTimeout, shutdown.timers.sleep))
-  return { run: Effect.andThen(finish, goodbye), leave: shutdown.join({ ...steps, finish, goodbye }) }
+  return { finish, goodbye, leave: shutdown.join({ ...steps, finish, goodbye }) }
 }

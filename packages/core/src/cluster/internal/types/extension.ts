@@ -25,9 +25,10 @@ export type MemberChange = Exclude<ClusterEvent, { readonly _tag: "NameConflict"
  */
 export interface Listener {
   /**
-   * Receives an `Up` for each current member, including your own node, and then every change, before your app sees it.
-   * `announced` is the value that the member has passed to `announce`. It is `undefined` if there is none, or the member is gone.
-   * A new value comes with an `Updated`. After a `Down`, the same run of a member can come back with another `Up`.
+   * Receives an `Up` for each current member, including your own node, and then every change. That is before your app sees it,
+   * unless earlier frames are still waiting. `announced` is the value that the member has passed to `announce`. It is `undefined` if
+   * there is none, or the member is gone. A new value comes with an `Updated`. After a `Down`, the same run of a member can come back
+   * with another `Up`.
    */
   readonly onMember?: (event: MemberChange, announced: string | undefined) => void
   /** Receives a frame. The frames of a member arrive at most once, after its `Up`, and before its `Down` or `Left`. */
@@ -88,7 +89,7 @@ export interface Extension {
   readonly listen: (listener: Listener) => () => void
   /**
    * Sends a frame if the link to a member has room for it now, and returns whether it did. Otherwise, `send` waits or tells you
-   * the reason. It always returns `false` for your own node, for anything but a `Uint8Array`, and for a frame of about 256 KiB or more.
+   * the reason. It always returns `false` for your own node, and for a frame of about 256 KiB or more.
    */
   readonly trySend: (node: string, frame: Uint8Array) => boolean
   /**
@@ -99,7 +100,7 @@ export interface Extension {
   readonly send: (node: string, frame: Uint8Array) => Effect.Effect<void, ChannelError>
   /**
    * Publishes a short value in the node's metadata, in place of the previous one, until the extension closes. Members get it
-   * before any frame that you send afterwards. `undefined` withdraws it. It fails if the metadata has no room.
+   * before any frame that you send afterwards, and after your earlier ones, unless those are waiting for a slow receiver. `undefined` withdraws it. It fails if the metadata has no room.
    */
   readonly announce: (value: string | undefined) => Effect.Effect<void, OptionInvalid>
   /** Adds steps to the node's shutdown. */
