@@ -187,9 +187,16 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const tables: ReadonlyArray<Table> = [
     [["CALL", "NODE", "VERSION", ...callTitles], calls.map((row) => [...start(row), ...callCells(row)])],
     [["TOPICS", "NODE", "VERSION", ...topicsTitles], topics.map((row) => [...start(row), ...topicsCells(row)])],
-    [["EXTENSION", "NODE", "FIGURE", "VALUE"], extensions.map((row) => [row.name, row.node, row.figure, exact(row.value)])]
+    [
+      ["EXTENSION", "NODE", "FIGURE", "VALUE"],
+      extensions.map((row) => [row.name, row.node, row.figure, exact(row.value)])
+    ]
   ]
-  const records = [...calls.map((row) => recordOf("call", row)), ...topics.map((row) => recordOf("topics", row)), ...extensions.map((row) => recordOf("extension", row))]
+  const records = [
+    ...calls.map((row) => recordOf("call", row)),
+    ...topics.map((row) => recordOf("topics", row)),
+    ...extensions.map((row) => recordOf("extension", row))
+  ]
   const missing = `no member has a call or a set of topics named ${JSON.stringify(given)}; run "gcluster stats" to list them`
   return {
     records: [...records, ...own.map((problem) => recordOfProblem(problem, labelOf))],
