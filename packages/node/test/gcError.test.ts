@@ -1,4 +1,4 @@
-import type { FailureReason } from "@gc/core/unstable/Calls"
+import type { Failure } from "@gc/core/unstable/Calls"
 import type { ChannelReason } from "@gc/core/ChannelError"
 import type { AwaitTimeout, ClusterReason } from "@gc/core/ClusterError"
 import type { DownReason as CoreDownReason } from "@gc/core/ClusterEvent"
@@ -48,7 +48,7 @@ describe("GcError", () => {
       | AwaitTimeout
     expectTypeOf<GcErrorCode>().toEqualTypeOf<
       | Reason["_tag"]
-      | FailureReason
+      | Failure["reason"]
       | "timeout"
       | "notHeld"
       | "RegistryFull"

@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import * as Peer from "@gc/core/Peer"
 import type { Knock } from "@gc/core/Transport"
-import { lookUpHost } from "@gc/core/unstable/Machine"
+import { hostLookup } from "@gc/core/unstable/Machine"
 import { start } from "@gc/transport-tests/clusterNodes"
 import { until } from "@gc/transport-tests/support"
 import * as Effect from "effect/Effect"
@@ -126,7 +126,7 @@ describe("a member whose link is lost", () => {
       const { isKept, proxy, target } = yield* pair("b.test", true)
       target.port = (yield* start(tcp, "c", settings)).address.port
       const before = resolver.timeOut
-      lookUpHost("dead.test", {}, () => {})
+      hostLookup(1_000).lookup("dead.test", {}, () => {})
       yield* until(() => resolver.timeOut !== before)
       if (fault === "refuses") proxy.close()
       else proxy.cut()

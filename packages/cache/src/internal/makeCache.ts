@@ -5,7 +5,7 @@
 import { ChannelError, NotConnected } from "@gc/core/ChannelError"
 import { Cluster, type OptionInvalid } from "@gc/core/Cluster"
 import { beforeLeaving } from "@gc/core/unstable/Node"
-import { afterCommit, type Invalidate } from "@gc/core/unstable/Transactions"
+import { afterCommit } from "@gc/core/unstable/Transactions"
 import * as Deferred from "effect/Deferred"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
@@ -78,7 +78,7 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
     return Effect.fail(new ChannelError({ channel: extension.channel, node: "", reason: new NotConnected({ detail }) }))
   })
 
-  const invalidateNow: Invalidate<Invalidation> = (invalidations) =>
+  const invalidateNow = (invalidations: ReadonlyArray<Invalidation>): Effect.Effect<Effect.Effect<void>> =>
     Effect.suspend(() => {
       const startedAt = extension.now()
       const ended = Deferred.makeUnsafe<void>()

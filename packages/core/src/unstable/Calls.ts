@@ -4,7 +4,16 @@
  *
  * @since 0.5.0
  */
-export * from "../calls/internal/calls.ts"
+export {
+  Call,
+  type Calls,
+  callsOf,
+  type Failure,
+  maxCalls,
+  mayHaveRun,
+  type Served,
+  startWaitingCalls
+} from "../calls/internal/calls.ts"
 export { entityCalls } from "../calls/internal/callMetrics.ts"
 export { type Codec, codecOf, reasonOf, writeWithin } from "../calls/internal/procedureCodecs.ts"
 export * from "../calls/internal/procedureErrors.ts"

@@ -8,7 +8,7 @@ export { expectKnown, expectUnwrapped } from "../errors/internal/knownOptions.ts
 export { expectOptions } from "../cluster/internal/options/optionInvalid.ts"
 export * from "../errors/internal/taggedError.ts"
 export * from "../options/internal/codeFields.ts"
-export * from "../options/internal/optionKeys.ts"
+export { ignored, nearest, unknown } from "../options/internal/optionKeys.ts"
 export { configOf } from "../options/internal/configOf.ts"
 export * as Reason from "../errors/internal/reasons.ts"
 export * from "../plugin/internal/findings.ts"

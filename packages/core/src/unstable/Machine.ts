@@ -10,9 +10,16 @@ export { isBuild } from "../os/internal/buildPhase.ts"
 export * from "../os/internal/entropy.ts"
 export * from "../os/internal/httpResponses.ts"
 export * from "../os/internal/httpUpgrades.ts"
-export { listenAddressOf, lookUpHost } from "../os/internal/lookUpHost.ts"
+export { hostLookup, listenAddressOf } from "../os/internal/lookUpHost.ts"
 export { hideCredentials } from "../protocol/wire/credentials.ts"
-export * from "../os/internal/localMachine.ts"
+export {
+  descriptorShortage,
+  home,
+  type InterfaceAddress,
+  interfaces,
+  monotonicMillis,
+  shortage
+} from "../os/internal/localMachine.ts"
 export { asFallback } from "../os/internal/signalListeners.ts"
 export { exitFor, type Signal, signals, stopOnce, stopSignals } from "../os/internal/stopSignals.ts"
 export { shownPath } from "../os/internal/pathOrSecret.ts"

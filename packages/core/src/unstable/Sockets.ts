@@ -7,7 +7,7 @@
 export { advertised, advertising } from "../sockets/internal/advertised.ts"
 export { Backlog } from "../sockets/internal/backlog.ts"
 export { remoteOf } from "../sockets/internal/byteStream.ts"
-export { type CertificateProblem, certificateProblems } from "../sockets/internal/certificateProblems.ts"
+export { certificateProblems } from "../sockets/internal/certificateProblems.ts"
 export { streamReason } from "../sockets/internal/errors.ts"
 export { followFiles } from "../sockets/internal/followFiles.ts"
 export { readAdvertise } from "../sockets/internal/hostOptions.ts"

@@ -4,4 +4,4 @@
  *
  * @since 0.6.0
  */
-export { afterCommit, type Invalidate } from "../safeguards/internal/transactions.ts"
+export { afterCommit } from "../safeguards/internal/transactions.ts"

@@ -2,7 +2,7 @@ import * as Address from "@gc/core/Address"
 import type { Service } from "@gc/core/Cluster"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
-import { becomeReady, isReady, onDraining, tryFirstPeers } from "@gc/core/unstable/Node"
+import { becomeReady, isReady, tryFirstPeers } from "@gc/core/unstable/Node"
 import { withoutContext } from "@gc/core/unstable/Safeguards"
 import type * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
@@ -48,7 +48,7 @@ export class ClusterInsight {
     runner.own(this.#becomingReady)
     // Every open stream of the app may listen.
     setMaxListeners(0, this.draining)
-    runner.lifetime.onEnd(onDraining(cluster, () => this.beginDraining()))
+    runner.lifetime.onEnd(cluster.unstableInternals().shutdown.onStopping(() => this.beginDraining()))
     if (openTelemetry) runner.lifetime.onEnd(observe(openTelemetry, () => samplesOf(runner.context, cluster.self)))
   }
 

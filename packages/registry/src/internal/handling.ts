@@ -1,6 +1,5 @@
 /** Runs the handler of an Effect app for the calls to one hold. */
 import {
-  answerOverhead,
   type Codec,
   decodeRequest,
   describeFailure,
@@ -9,8 +8,7 @@ import {
   reasonOf,
   type Served,
   unexpectedStream,
-  type WireError,
-  writeError,
+  answerError,
   writeWithin
 } from "@gc/core/unstable/Calls"
 import {
@@ -58,9 +56,6 @@ interface Arrival {
   readonly decoding: Fiber.Fiber<unknown, Schema.SchemaError>
 }
 
-const sendError = ({ maxMessageSize }: Handling, call: Served, error: WireError): void =>
-  call.answer(outcome.error, writeError(error, maxMessageSize - answerOverhead))
-
 const sendExit = (
   handling: Handling,
   call: Served,
@@ -79,7 +74,7 @@ const sendExit = (
   const cause = Cause.hasDies(exit.cause) ? tamed(exit.cause, maxMessageSize) : exit.cause
   const sent = Effect.map(describeFailure({ error: codecs.error, defect: undefined }, cause), (error) => {
     if (!Cause.hasFails(exit.cause)) call.outcome = "failed"
-    sendError(handling, call, error)
+    answerError(call, error, handling.maxMessageSize)
   })
   if (!Cause.hasDies(exit.cause)) return sent
   return Effect.andThen(logCause(`a handler of ${name} failed`, exit.cause), sent)
@@ -91,7 +86,7 @@ const answer = (handling: Handling, { call, id }: Arrival, input: Exit.Exit<unkn
       const error = describeInput(handling.name, input.cause)
       call.mismatch = error.message
       call.outcome = "failed"
-      sendError(handling, call, error)
+      answerError(call, error, handling.maxMessageSize)
     })
     if (!Cause.hasDies(input.cause) || tooDeep(Cause.squash(input.cause)) !== undefined) return rejected
     return Effect.andThen(logCause(`the input schema of ${handling.name} failed`, input.cause), rejected)

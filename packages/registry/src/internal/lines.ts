@@ -3,7 +3,7 @@
  * from a key form a second line, in which none waits for another, so that they never hold up a call.
  */
 import type { Entry } from "@gc/core/Presence"
-import { Call, type Calls, type Failure, type FailureReason, mayHaveRun } from "@gc/core/unstable/Calls"
+import { Call, type Calls, type Failure, mayHaveRun } from "@gc/core/unstable/Calls"
 import * as Effect from "effect/Effect"
 import { holderAmong } from "./holders.ts"
 import { Lookups } from "./lookups.ts"
@@ -31,7 +31,7 @@ const retryDelay = 100
 
 /** Why a call got no answer. */
 export interface Problem {
-  readonly code: FailureReason | "notHeld" | "timeout"
+  readonly code: Failure["reason"] | "notHeld" | "timeout"
   /** The holder's node, or an empty string if there was none. */
   readonly node: string
   readonly mayHaveRun: boolean

@@ -32,8 +32,7 @@ import type { Call } from "../protocol/call.ts"
 import type { Body } from "../protocol/frames.ts"
 
 export type { Served } from "./served.ts"
-export { Call, type Failure, type FailureReason, maxCalls, mayHaveRun } from "../protocol/call.ts"
-export type { Body } from "../protocol/frames.ts"
+export { Call, type Failure, maxCalls, mayHaveRun } from "../protocol/call.ts"
 
 /**
  * A function that is called whenever a member, or the names that it serves, change. `isGone` is `true` if the member is down or has left.

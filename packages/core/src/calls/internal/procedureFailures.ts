@@ -15,6 +15,8 @@ import { clip, isError, peek, textOf } from "../../safeguards/internal/foreign.t
 import { jsonWithin } from "../../safeguards/internal/jsonLoss.ts"
 import { type Codec, reasonOf, write } from "./procedureCodecs.ts"
 import { callFrame, decodeError, inputInvalid, maxReason, maxText, noMessage, type Origin } from "./procedureErrors.ts"
+import { answerOverhead, outcome } from "./procedurePayloads.ts"
+import type { Served } from "./served.ts"
 
 /** The JSON form in which an error is sent to the caller. */
 export interface WireError {
@@ -92,7 +94,7 @@ export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError
 }
 
 /** Writes an error. If JSON can't carry it in `maxBytes`, the caller gets only its name, its code and the start of its message. */
-export const writeError = (error: WireError, maxBytes: number): string => {
+const writeError = (error: WireError, maxBytes: number): string => {
   const { code, name } = error
   let { message } = error
   try {
@@ -103,6 +105,10 @@ export const writeError = (error: WireError, maxBytes: number): string => {
   }
   return write({ name, code, message: message.slice(0, maxReason), fields: { defect: true } })
 }
+
+/** Answers a call with an error, in a frame of at most `maxMessageSize` bytes. */
+export const answerError = (call: Served, error: WireError, maxMessageSize: number): void =>
+  call.answer(outcome.error, writeError(error, maxMessageSize - answerOverhead))
 
 /** Returns the values that a declared error may be decoded from, starting with the most exact. */
 const candidatesOf = (json: unknown): ReadonlyArray<unknown> => {

@@ -43,10 +43,6 @@ const hasNoLoss = Schema.makeFilter(findLoss)
 
 const guardOpenTypes = rewriting((node) => (isOneOf(node, openTags) ? withCheck(node, hasNoLoss) : node))
 
-/** Returns the schema with which to write values with `SchemaBinary`. It is the same schema if that has no type that accepts any value. */
-export const guardedForBinary = (schema: Schema.Top): Schema.Top =>
-  hasOpenType(schema.ast, new Set()) ? guardOpenTypes(schema) : schema
-
 /** Returns `true` only if JSON keeps all the parts of a value that belong to open types. */
 type Screen = (value: unknown) => boolean
 
@@ -75,7 +71,7 @@ const screenOfFields = ({ indexSignatures, propertySignatures }: SchemaAST.Objec
  * Returns a quick test for the values that don't need the guarded schema. Any check makes `SchemaBinary` validate the whole value
  * before writing it, whereas this test only visits the open types. It gives up at a transformation, a class or a lazy type.
  */
-export const screenOf = (ast: SchemaAST.AST): Screen => {
+const screenOf = (ast: SchemaAST.AST): Screen => {
   if (ast.encoding !== undefined) return () => false
   if (openTags.includes(ast._tag)) return (value) => findLoss(value) === undefined
   if (ast._tag === "Objects") return screenOfFields(ast)
@@ -90,6 +86,16 @@ export const screenOf = (ast: SchemaAST.AST): Screen => {
   }
   return () => false
 }
+
+/** How to write values with `SchemaBinary`: with the `guarded` schema, unless they pass the quick test `isKept`. */
+interface BinaryGuard {
+  readonly guarded: Schema.Top
+  readonly isKept: Screen
+}
+
+/** Returns the guard of a schema, or `undefined` if it has no type that accepts any value. */
+export const binaryGuardOf = (schema: Schema.Top): BinaryGuard | undefined =>
+  hasOpenType(schema.ast, new Set()) ? { guarded: guardOpenTypes(schema), isKept: screenOf(schema.ast) } : undefined
 
 /** Rejects a value whose content JSON would lose, so that a union tries its later members. `jsonWithin` looks at its parts. */
 const isKept = Schema.makeFilter((value: unknown) => {

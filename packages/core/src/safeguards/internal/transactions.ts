@@ -59,7 +59,7 @@ const transactionsOf = Effect.fnUntraced(function* (transactionService: Transact
 })
 
 /** Starts to invalidate keys on all nodes, and returns an effect that waits until they have forgotten them. */
-export type Invalidate<A> = (invalidations: ReadonlyArray<A>) => Effect.Effect<Effect.Effect<void>>
+type Invalidate<A> = (invalidations: ReadonlyArray<A>) => Effect.Effect<Effect.Effect<void>>
 
 /**
  * Makes `invalidate` wait for the commit if it runs inside a transaction. `inDoubt` marks an invalidation whose write may still

@@ -55,10 +55,11 @@ const opened = (schema: AnySchema) => {
   }
   const codec = messageCodec(schema)
   let decoded = 0
-  const messages = typedMessages({ name: "typed", mailbox, breaks: new Breaks(() => 0, Infinity) }, (bytes) => {
+  const decode = (bytes: Uint8Array) => {
     decoded++
     return codec.decode(bytes)
-  })
+  }
+  const messages = typedMessages({ mailbox, breaks: new Breaks(() => 0, Infinity) }, decode, () => Effect.void)
   const take = (count: number) =>
     Effect.map(Stream.runCollect(Stream.take(messages, count)), (all) => all.map(({ message }) => message))
   return { credit, deliver, mailboxes, messages, take, decoded: () => decoded }
