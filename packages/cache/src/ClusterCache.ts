@@ -42,7 +42,7 @@
  */
 import type { ChannelError } from "@gc/core/ChannelError"
 import type { Cluster, OptionInvalid } from "@gc/core/Cluster"
-import { expectUnwrapped } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import { serviceClass } from "@gc/core/unstable/Node"
 import type * as Context from "effect/Context"
 import type * as Duration from "effect/Duration"
@@ -187,7 +187,7 @@ export const Service =
     id: Id,
     options: { readonly name: string } & Options<Key, A, E, R>
   ): ServiceClass<Self, Id, Key, A, E, R> => {
-    expectUnwrapped(options, "options")
+    OptionChecks.expectUnwrapped(options, "options")
     const { name, ...rest } = options
     return serviceClass<Self, Id, ClusterCache<Key, A, E>, ChannelError | OptionInvalid, Cluster | Scope.Scope | R>(
       id,

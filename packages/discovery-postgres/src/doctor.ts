@@ -5,7 +5,7 @@
  */
 import { type DiscoveryError, readOptions } from "@gc/core/Discovery"
 import type { Finding } from "@gc/core/Plugin"
-import { ok } from "@gc/core/unstable/Errors"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import { environmentUrl } from "./internal/client.ts"
@@ -33,7 +33,7 @@ export const unstableCompare = (options: Entry): Effect.Effect<ReadonlyArray<Fin
     // If there is no URL, the lookup fails and says so.
     const url = settings.url ?? (yield* Effect.orElseSucceed(environmentUrl, () => undefined))
     return [
-      ok(
+      Findings.ok(
         "compare",
         "postgres",
         `${url === undefined ? "" : describe(Redacted.value(url))}table ${tableAt(url, settings.table)}`

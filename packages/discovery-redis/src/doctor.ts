@@ -5,7 +5,7 @@
  */
 import type { DiscoveryError } from "@gc/core/Discovery"
 import type { Finding } from "@gc/core/Plugin"
-import { ok } from "@gc/core/unstable/Errors"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import { databaseOf } from "./internal/server.ts"
@@ -23,6 +23,6 @@ export const unstableCompare = (options: Options): Effect.Effect<ReadonlyArray<F
     const parsed = new URL(Redacted.value(url))
     const { hostname, port } = parsed
     return [
-      ok("compare", "redis", `server ${hostname}:${port || 6379}, database ${databaseOf(parsed)}, prefix ${prefix}`)
+      Findings.ok("compare", "redis", `server ${hostname}:${port || 6379}, database ${databaseOf(parsed)}, prefix ${prefix}`)
     ]
   })

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { healthyAfter } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { seeds } from "@gc/harness/size"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
@@ -292,7 +292,7 @@ describe("the count of deaths", () => {
         state.mode = "lasts"
         yield* begin
         yield* kill(hosts[0]!)
-        yield* pass(healthyAfter / 1_000 - 10)
+        yield* pass(Quarantine.healthyAfter / 1_000 - 10)
         assert.lengthOf(yield* rows, 1)
         yield* pass(60)
         assert.isEmpty(yield* rows)

@@ -1,4 +1,4 @@
-import { decodeError } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
 import { describe, expect, it } from "vitest"
 import { z } from "zod"
 import { simulate } from "./support/simulated.ts"
@@ -60,6 +60,6 @@ describe("a value that is nested too deeply", () => {
   })
 
   it("does not become the code of a remote error, which apps convert to a string", () => {
-    expect(decodeError({ message: "no", code: nested(100_000) }, { node: "b", call: "x" })).not.toHaveProperty("code")
+    expect(ProcedureFormat.decodeError({ message: "no", code: nested(100_000) }, { node: "b", call: "x" })).not.toHaveProperty("code")
   })
 })

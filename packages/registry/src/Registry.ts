@@ -33,7 +33,7 @@
 import type { ChannelError } from "@gc/core/ChannelError"
 import type { Cluster, OptionInvalid } from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
-import { expectUnwrapped } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import { serviceClass } from "@gc/core/unstable/Node"
 import type * as Context from "effect/Context"
 import type * as Duration from "effect/Duration"
@@ -246,7 +246,7 @@ export const Service =
     id: Id,
     options: { readonly name: string } & Options<In, Out, E, Item>
   ): ServiceClass<Self, Id, In, Out, E, Item> => {
-    expectUnwrapped(options, "options")
+    OptionChecks.expectUnwrapped(options, "options")
     const { name, ...schemas } = options
     return serviceClass<Self, Id, Registry<In, Out, E, Item>, ChannelError | OptionInvalid, Cluster | Scope.Scope>(
       id,

@@ -4,7 +4,7 @@
  * @since 0.1.0
  */
 import * as Field from "@gc/core/Field"
-import { expectOptions, optional } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -59,8 +59,8 @@ interface Run {
 }
 
 const described = Field.struct({
-  name: optional<string>("The name of the source.", "a string", Predicate.isString),
-  peers: optional<ReadonlyArray<Peer>>("The peers of the first lookup.", "a list of peers", Array.isArray)
+  name: OptionChecks.optional<string>("The name of the source.", "a string", Predicate.isString),
+  peers: OptionChecks.optional<ReadonlyArray<Peer>>("The peers of the first lookup.", "a list of peers", Array.isArray)
 })
 
 /**
@@ -73,7 +73,7 @@ const described = Field.struct({
 export const make = Effect.fnUntraced(function* (
   options: { readonly name?: string | undefined; readonly peers?: ReadonlyArray<Peer> | undefined } = {}
 ): Effect.fn.Return<TestDiscovery> {
-  const { name = "test", peers } = expectOptions(described, options)
+  const { name = "test", peers } = OptionChecks.expectOptions(described, options)
   const runs = yield* SubscriptionRef.make<ReadonlyArray<Run>>([])
   let last: Discovery.Lookup | undefined = peers === undefined ? undefined : Discovery.peers(peers)
   let ended = false

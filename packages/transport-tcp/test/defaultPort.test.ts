@@ -5,7 +5,7 @@ import { defaultPort } from "@gc/core/NameResolver"
 import type { StreamOptions } from "@gc/core/StreamOptions"
 import * as StreamTransport from "@gc/core/StreamTransport"
 import { Transport } from "@gc/core/Transport"
-import { bind } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import * as Effect from "effect/Effect"
 import * as Logger from "effect/Logger"
 import * as References from "effect/References"
@@ -30,11 +30,11 @@ const registry = Discovery.registry({
 const start = Effect.fnUntraced(function* (parts: ReadonlyArray<Discovery.Source>, options: StreamOptions = {}) {
   const other = net.createServer()
   yield* Effect.addFinalizer(() => Effect.sync(() => other.close()))
-  const taken = yield* Effect.orDie(bind(other, host, 0))
+  const taken = yield* Effect.orDie(Sockets.bind(other, host, 0))
   const transport = StreamTransport.make({
     name: "tcp",
     plain: "tcp",
-    bind: (server: net.Server, at, port) => bind(server, at, port === defaultPort ? taken : port),
+    bind: (server: net.Server, at, port) => Sockets.bind(server, at, port === defaultPort ? taken : port),
     makers: { serve: (given) => net.createServer(given), connect: (given) => net.connect(given) }
   })({ host, ...options })
   const lines: Array<string> = []

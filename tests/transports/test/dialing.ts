@@ -7,7 +7,7 @@ import * as Logger from "effect/Logger"
 import * as Option from "effect/Option"
 import * as Scope from "effect/Scope"
 import { openReason } from "@gc/core/StreamTransport"
-import { streamReason } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import { runningTime } from "@gc/harness/pause"
 import { until, reasonOf, openSockets } from "./support.ts"
 import { plain, local } from "./security.ts"
@@ -166,9 +166,9 @@ export const dialing = (subject: TransportUnderTest): void => {
       }
       for (const [code, tag] of Object.entries(opened)) assert.strictEqual(openReason(withCode(code))._tag, tag)
       for (const code of ["ECONNRESET", "EPIPE", "ETIMEDOUT", "EHOSTUNREACH"]) {
-        assert.strictEqual(streamReason(withCode(code))._tag, "Reset")
+        assert.strictEqual(Sockets.streamReason(withCode(code))._tag, "Reset")
       }
-      assert.strictEqual(streamReason("no error at all")._tag, "TransportFailed")
+      assert.strictEqual(Sockets.streamReason("no error at all")._tag, "TransportFailed")
     })
 
     it("name the problem of a failed TLS handshake, where it is known", () => {

@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import * as tls from "node:tls"
 import type { StreamOptions, TlsMaterial } from "@gc/core/StreamOptions"
-import { certificateNames } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import { until, addressOf, reasonOf, counted, quietly, withOwnMetrics } from "./support.ts"
 import { material, psk, mtls, local, fixture, node } from "./security.ts"
 import { pair, bareKey, bareDial, foreignServer } from "./peers.ts"
@@ -167,20 +167,20 @@ export const certificates = (subject: TransportUnderTest): void => {
 
   describe("the names in a certificate", () => {
     it("are never parsed from the text of another name", () => {
-      assert.deepStrictEqual(certificateNames(`URI:"gc:a\\u002cDNS:b.test", DNS:c.test`), {
+      assert.deepStrictEqual(Sockets.certificateNames(`URI:"gc:a\\u002cDNS:b.test", DNS:c.test`), {
         dns: ["c.test"],
         ip: [],
         uri: ["gc:a,DNS:b.test"]
       })
-      assert.deepStrictEqual(certificateNames(`URI:"a\\", DNS:b.test"`), { dns: [], ip: [], uri: [`a", DNS:b.test`] })
+      assert.deepStrictEqual(Sockets.certificateNames(`URI:"a\\", DNS:b.test"`), { dns: [], ip: [], uri: [`a", DNS:b.test`] })
     })
 
     it("are ignored if they are of other kinds or malformed", () => {
       const none = { dns: [], ip: [], uri: [] }
-      assert.deepStrictEqual(certificateNames(""), none)
-      assert.deepStrictEqual(certificateNames("email:a@b.test, Registered ID:1.2.3, othername:<unsupported>"), none)
-      assert.deepStrictEqual(certificateNames(`DNS:a.test, URI:"broken`), none)
-      assert.deepStrictEqual(certificateNames("DNS:a.test,DNS:b.test"), none)
+      assert.deepStrictEqual(Sockets.certificateNames(""), none)
+      assert.deepStrictEqual(Sockets.certificateNames("email:a@b.test, Registered ID:1.2.3, othername:<unsupported>"), none)
+      assert.deepStrictEqual(Sockets.certificateNames(`DNS:a.test, URI:"broken`), none)
+      assert.deepStrictEqual(Sockets.certificateNames("DNS:a.test,DNS:b.test"), none)
     })
   })
 }

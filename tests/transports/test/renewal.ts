@@ -3,7 +3,7 @@ import type * as Address from "@gc/core/Address"
 import * as Cluster from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
 import type { TlsMaterial } from "@gc/core/StreamOptions"
-import { certificateProblems } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import { Transport } from "@gc/core/Transport"
 import { logTo } from "@gc/harness/logs"
 import * as Effect from "effect/Effect"
@@ -248,7 +248,7 @@ export const renewal = (subject: TransportUnderTest): void => {
           { ...root, cert: chained },
           { ...root, ca: ["middle.pem", "root.pem"].map(fixture) }
         ]) {
-          assert.deepStrictEqual(certificateProblems(own, Date.now()), [])
+          assert.deepStrictEqual(Sockets.certificateProblems(own, Date.now()), [])
           assert.strictEqual((yield* pair(subject, { ...local, tls: own }, mtls)).server.proof._tag, "Mtls")
         }
       })

@@ -2,7 +2,7 @@ import * as Address from "@gc/core/Address"
 import type { TransportPlugin } from "@gc/core/Plugin"
 import type { StreamOptions } from "@gc/core/StreamOptions"
 import type { Framing } from "@gc/core/StreamTransport"
-import type { Checked } from "@gc/core/unstable/Sockets"
+import type * as Sockets from "@gc/core/unstable/Sockets"
 import type * as Transport from "@gc/core/Transport"
 import type * as Config from "effect/Config"
 import type * as Layer from "effect/Layer"
@@ -33,7 +33,7 @@ export interface TransportUnderTest {
   /** The URL of the module that exports `make`, for other processes. */
   readonly module: string
   /** Its framing, if it has one of its own. */
-  readonly framing?: (options: StreamOptions) => Checked<Framing<net.Server, net.Socket>>
+  readonly framing?: (options: StreamOptions) => Sockets.Checked<Framing<net.Server, net.Socket>>
   /** Set by `overFallback`: nodes and attackers prove their keys by the fallback, and not in TLS. */
   readonly isFallback?: boolean
   readonly make: (options?: StreamOptions) => Transport.Transport["Service"]

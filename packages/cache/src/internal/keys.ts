@@ -1,6 +1,6 @@
 /** What a write affects, as the app gives it and as the nodes pass it on. */
 import type { OptionInvalid } from "@gc/core/Cluster"
-import { peek } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import { invalidKey } from "./options.ts"
 
 /** Something that a cache has to forget. */
@@ -31,7 +31,7 @@ export const readKeys = (keys: unknown): Array<Invalidation> | OptionInvalid => 
   const invalidations: Array<Invalidation> = []
   for (const given of Array.isArray(keys) ? (keys as Array<unknown>) : [keys]) {
     const isPrefix = typeof given !== "string"
-    const key = isPrefix ? peek(given, "prefix") : given
+    const key = isPrefix ? AppValues.peek(given, "prefix") : given
     if (typeof key !== "string")
       return invalidKey(given, 'a string, a prefix such as { prefix: "tenant-7/" }, or a list of them')
     // Forgetting everything twice more would load the whole cache three times.

@@ -1,5 +1,6 @@
 /** The values of one cache on one node. This file knows nothing about the other nodes. */
-import { copyOf, sizeOfCopy, type Snapshot, snapshotOf, withoutContext } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
+import { withoutContext } from "@gc/core/unstable/Safeguards"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -33,19 +34,19 @@ interface Parts<A, E, R> {
   readonly services: Context.Context<R>
   /** Whether a read at this time of the wall clock may use what the node has. */
   readonly isTrusted: (wall: number) => boolean
-  readonly resumedAt: Host<Snapshot<A>, E>["resumedAt"]
+  readonly resumedAt: Host<AppValues.Snapshot<A>, E>["resumedAt"]
   readonly counts: Counts
 }
 
 interface Entry<A> extends Checked {
-  readonly value: Snapshot<A>
+  readonly value: AppValues.Snapshot<A>
   readonly expiresAt: number
   slowCopies: number
 }
 
 /** A key that is being looked up. */
 interface Pending<A, E> extends Checked {
-  readonly lookups: Lookups<Snapshot<A>, E>
+  readonly lookups: Lookups<AppValues.Snapshot<A>, E>
   /** The services of its last reader. A lookup only takes its span, to continue its trace. */
   context: Context.Context<never>
 }
@@ -72,19 +73,19 @@ export class LocalCache<A, E, R> {
       const entry = this.#isTrusted(wall) ? this.#values.get(key) : undefined
       if (entry === undefined || wall >= entry.expiresAt || this.#dropIfAffected(key, entry)) return this.#miss(key)
       this.#parts.counts.hits++
-      return Exit.succeed(sizeOfCopy(entry.value) < minTimedSize ? copyOf(entry.value) : this.#timedCopy(entry))
+      return Exit.succeed(AppValues.sizeOfCopy(entry.value) < minTimedSize ? AppValues.copyOf(entry.value) : this.#timedCopy(entry))
     })
   }
 
   #timedCopy(entry: Entry<A>): A {
     const startedAt = performance.now()
-    const copy = copyOf(entry.value)
+    const copy = AppValues.copyOf(entry.value)
     const took = performance.now() - startedAt
     entry.slowCopies = took < slowCopy ? 0 : entry.slowCopies + 1
     if (entry.slowCopies < slowCopiesInARow || this.#hasWarned) return copy
     this.#hasWarned = true
     const { extension, name } = this.#parts
-    const text = `a read of the cache ${name} takes ${took.toFixed(1)} ms, because each reader gets its own copy of a value with ${sizeOfCopy(entry.value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
+    const text = `a read of the cache ${name} takes ${took.toFixed(1)} ms, because each reader gets its own copy of a value with ${AppValues.sizeOfCopy(entry.value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
     extension.log("Warn", `cache copies ${name}`, text, { cache: name })
     return copy
   }
@@ -151,7 +152,7 @@ export class LocalCache<A, E, R> {
           context
         }))
         pending.context = context
-        return Effect.sync(pending.lookups.read(isTrusted, (exit) => resume(Exit.map(exit, copyOf<A>))))
+        return Effect.sync(pending.lookups.read(isTrusted, (exit) => resume(Exit.map(exit, AppValues.copyOf<A>))))
       })
     )
   }
@@ -168,12 +169,12 @@ export class LocalCache<A, E, R> {
     return () => void (isOver || timer.interruptUnsafe())
   }
 
-  readonly #start: Host<Snapshot<A>, E>["start"] = (key, onExit) => {
+  readonly #start: Host<AppValues.Snapshot<A>, E>["start"] = (key, onExit) => {
     const { counts, extension, lookup, maxAge, name, services } = this.#parts
     const startedAt = extension.now()
     const span = Context.getOrUndefined(this.#pending.get(key)?.context ?? Context.empty(), Tracer.ParentSpan)
     const run = Effect.runForkWith(span === undefined ? services : Context.add(services, Tracer.ParentSpan, span))
-    const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), snapshotOf<A>)
+    const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), AppValues.snapshotOf<A>)
     const fiber = withoutContext(() => run(value))
     const patience = Math.max(maxAge, minPatience)
     let isCancelled = false
@@ -197,7 +198,7 @@ export class LocalCache<A, E, R> {
     }
   }
 
-  readonly #host: Host<Snapshot<A>, E> = {
+  readonly #host: Host<AppValues.Snapshot<A>, E> = {
     now: () => this.#parts.extension.now(),
     resumedAt: () => this.#parts.resumedAt(),
     after: this.#after,

@@ -43,7 +43,7 @@ export const doctor = Command.make("doctor", { config, for: listenFor, json }).p
       const lack = Machine.descriptorShortage(descriptors)
       if (Option.isSome(lack)) return yield* failure("failed", `cannot run the checks: ${lack.value}`)
       const { linesOf, lineOfSummary } = yield* Effect.promise(() => import("../internal/doctor/print.ts"))
-      const { failed } = yield* Effect.promise(() => import("../internal/doctor/finding.ts"))
+      const Findings = yield* Effect.promise(() => import("@gc/core/unstable/Findings"))
       const { examine } = yield* Effect.promise(() => import("../internal/doctor/examine.ts"))
       const report = (finding: Parameters<typeof linesOf>[0]) =>
         given.json ? printJson(finding) : print(linesOf(finding))
@@ -55,7 +55,7 @@ export const doctor = Command.make("doctor", { config, for: listenFor, json }).p
         const { shown: path } = placeOf(given.config)
         // Most messages begin with the file, which the finding names already.
         const named = [`${path}: `, `${path} `].find((start) => message.startsWith(start)) ?? ""
-        const finding = failed("configuration", path, reasons[kind] ?? "configuration_wrong")
+        const finding = Findings.failed("configuration", path, reasons[kind] ?? "configuration_wrong")
         yield* report({ ...finding, detail: message.slice(named.length) })
         yield* conclude({ ok: false, counts: { ok: 0, warning: 0, failed: 1, skipped: 0 } })
         return yield* failure(kind, "")

@@ -3,7 +3,7 @@ import * as Cluster from "@gc/core/Cluster"
 import * as Leader from "@gc/core/Leader"
 import * as Presence from "@gc/core/Presence"
 import * as Program from "@gc/core/Program"
-import { reportQuarantine } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"
@@ -31,7 +31,7 @@ const program = Effect.gen(function* () {
   }
   const cluster = yield* Cluster.Cluster
   const { members } = cluster
-  yield* reportQuarantine(cluster, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
+  yield* Quarantine.reportQuarantine(cluster, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
   yield* Effect.repeat(members, {
     until: (all) => all.filter(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")).length === 1,
     schedule: Schedule.spaced(20)

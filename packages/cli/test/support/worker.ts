@@ -2,7 +2,7 @@
 import * as Cluster from "@gc/core/Cluster"
 import * as Leader from "@gc/core/Leader"
 import * as Program from "@gc/core/Program"
-import { reportQuarantine } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"
@@ -14,7 +14,7 @@ const program = Effect.gen(function* () {
   const cluster = yield* Cluster.Cluster
   for (const job of jobs) {
     if (job === "mailer")
-      yield* reportQuarantine(cluster, { kind: "singleton", name: job, deaths: 5, until: Date.now() + 600_000 })
+      yield* Quarantine.reportQuarantine(cluster, { kind: "singleton", name: job, deaths: 5, until: Date.now() + 600_000 })
     else
       yield* Effect.forkScoped(Leader.run(job, job === "backup" ? Effect.fail("denied") : Effect.never, { settle: 0 }))
   }

@@ -7,21 +7,10 @@
 export { decodeText } from "../options/internal/fileText.ts"
 export { readInTurn } from "../os/internal/backgroundReads.ts"
 export { isBuild } from "../os/internal/buildPhase.ts"
-export * from "../os/internal/entropy.ts"
-export * from "../os/internal/httpResponses.ts"
-export * from "../os/internal/httpUpgrades.ts"
-export { hostLookup, listenAddressOf } from "../os/internal/lookUpHost.ts"
-export { hideCredentials } from "../protocol/wire/credentials.ts"
-export {
-  descriptorShortage,
-  home,
-  type InterfaceAddress,
-  interfaces,
-  monotonicMillis,
-  shortage
-} from "../os/internal/localMachine.ts"
-export { asFallback } from "../os/internal/signalListeners.ts"
-export { exitFor, type Signal, signals, stopOnce, stopSignals } from "../os/internal/stopSignals.ts"
-export { shownPath } from "../os/internal/pathOrSecret.ts"
+export { Entropy } from "../os/internal/entropy.ts"
 export * as KeepAlive from "../os/internal/keepAlive.ts"
 export * as LocalAddress from "../os/internal/localAddress.ts"
+export { descriptorShortage, home, type InterfaceAddress, interfaces, monotonicMillis, shortage } from "../os/internal/localMachine.ts"
+export { hostLookup, listenAddressOf } from "../os/internal/lookUpHost.ts"
+export { shownPath } from "../os/internal/pathOrSecret.ts"
+export { hideCredentials } from "../protocol/wire/credentials.ts"

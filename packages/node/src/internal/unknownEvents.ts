@@ -1,5 +1,5 @@
 /** Warns about a listener for an event that gc never emits, which would otherwise wait for ever in silence. */
-import { nearest } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import { quoted } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import { CurrentLoggers } from "effect/References"
@@ -19,7 +19,7 @@ export const warnOfEvent = (problem: string, name: string, known: ReadonlyArray<
     if (names.has(shown) || names.size >= maxReported) return Effect.void
     reported.set(loggers, problems.set(problem, names.add(shown)))
     // Two edits turn a short word into an unrelated one, such as "join" into "down".
-    const meant = nearest(
+    const meant = OptionChecks.nearest(
       name,
       known.filter((each) => name.length > 4 || each[0] === name[0] || each.includes(name))
     )

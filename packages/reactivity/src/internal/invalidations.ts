@@ -3,7 +3,8 @@
  * keys. A gap also stands for all keys, which is why messages that arrive at most once are enough.
  */
 import type { Payload, TopicEngine } from "@gc/core/unstable/Features"
-import { jsonWithin, withoutContext } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
+import { withoutContext } from "@gc/core/unstable/Safeguards"
 
 const topic = "keys"
 
@@ -38,7 +39,7 @@ const maxKeyBytes = 1024 * 1024
  * everything instead.
  */
 export const publish = (engine: TopicEngine, keys: ReadonlyArray<string>): void => {
-  const json = jsonWithin(keys, maxKeyBytes)
+  const json = AppValues.jsonWithin(keys, maxKeyBytes)
   const isSent =
     typeof json === "string" &&
     Buffer.byteLength(json) <= maxKeyBytes &&

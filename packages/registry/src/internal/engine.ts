@@ -23,11 +23,13 @@
 import type { ChannelError } from "@gc/core/ChannelError"
 import { Cluster, OptionInvalid } from "@gc/core/Cluster"
 import type { Entry } from "@gc/core/Presence"
-import { type Calls, callsOf, outcome, prefix, type Served } from "@gc/core/unstable/Calls"
+import { type Calls, callsOf, type Served } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
+import * as ServedNames from "@gc/core/unstable/ServedNames"
 import { openPresence } from "@gc/core/unstable/Features"
 import { Entropy } from "@gc/core/unstable/Machine"
 import { BackgroundWork, beforeLeaving } from "@gc/core/unstable/Node"
-import { clip } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
@@ -53,7 +55,7 @@ export interface Engine {
 const invalidName = (name: unknown): OptionInvalid =>
   new OptionInvalid({
     key: "name",
-    value: typeof name === "string" ? JSON.stringify(clip(name, 60)) : `of type ${typeof name}`,
+    value: typeof name === "string" ? JSON.stringify(AppValues.clip(name, 60)) : `of type ${typeof name}`,
     expected: 'a string of 1 to 46 letters, digits, "_", "." or "-"; put whatever varies into the key'
   })
 
@@ -64,7 +66,7 @@ export const openEngine = Effect.fnUntraced(function* (
 ): Effect.fn.Return<Engine, ChannelError | OptionInvalid, Cluster | Scope.Scope> {
   if (typeof name !== "string" || !/^[\w.-]{1,46}$/.test(name)) return yield* invalidName(name)
   const fullName = `registry.${name}`
-  const served = prefix + fullName
+  const served = ServedNames.prefix + fullName
   const cluster = yield* Cluster
   const calls = yield* callsOf(cluster)
   const { context, fork, log, now, shutdown, tools } = calls.node
@@ -89,7 +91,7 @@ export const openEngine = Effect.fnUntraced(function* (
     if (Array.isArray(line)) return holds.receive(call, line as Head, body.subarray(end + 1))
     if (typeof line === "number") clock.hear(line)
     call.outcome = "uncounted"
-    call.answer(outcome.value, typeof line === "number" ? "" : JSON.stringify(holds.find(line as Lookup)))
+    call.answer(ProcedureFormat.outcome.value, typeof line === "number" ? "" : JSON.stringify(holds.find(line as Lookup)))
   }
   const kept = holds.awaitKept((wait) => shutdown.waitFor(wait))
   yield* calls.serve(served, onRequest, { beforeLeaving: kept })

@@ -1,25 +1,8 @@
 /** Runs the handler of an Effect app for the calls to one hold. */
-import {
-  type Codec,
-  decodeRequest,
-  describeFailure,
-  describeInput,
-  outcome,
-  reasonOf,
-  type Served,
-  unexpectedStream,
-  answerError,
-  writeWithin
-} from "@gc/core/unstable/Calls"
-import {
-  logCause,
-  logSafely,
-  muteStreams,
-  releaseStreams,
-  tamed,
-  tooDeep,
-  withoutContext
-} from "@gc/core/unstable/Safeguards"
+import type { Served } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
+import * as AppValues from "@gc/core/unstable/AppValues"
+import { logCause, logSafely, tamed, withoutContext } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -31,10 +14,10 @@ import type { Accept } from "./holds.ts"
 import { sendItems } from "./sendItems.ts"
 
 export interface Codecs {
-  readonly input: Codec
-  readonly output: Codec
-  readonly yields: Codec
-  readonly error: Codec
+  readonly input: ProcedureFormat.Codec
+  readonly output: ProcedureFormat.Codec
+  readonly yields: ProcedureFormat.Codec
+  readonly error: ProcedureFormat.Codec
 }
 
 export interface Handling {
@@ -63,18 +46,18 @@ const sendExit = (
 ): Effect.Effect<void, unknown> => {
   const { codecs, maxMessageSize, name } = handling
   if (Exit.isSuccess(exit)) {
-    if (call.isStream && exit.value === undefined) return Effect.sync(() => call.answer(outcome.value, ""))
+    if (call.isStream && exit.value === undefined) return Effect.sync(() => call.answer(ProcedureFormat.outcome.value, ""))
     const answered = Effect.map((call.isStream ? codecs.yields : codecs.output).encode(exit.value), (json) =>
-      call.answer(outcome.value, writeWithin(json, maxMessageSize))
+      call.answer(ProcedureFormat.outcome.value, ProcedureFormat.writeWithin(json, maxMessageSize))
     )
-    return Effect.onError(answered, () => Effect.sync(() => releaseStreams(exit.value)))
+    return Effect.onError(answered, () => Effect.sync(() => AppValues.releaseStreams(exit.value)))
   }
   // A handler can throw anything, including values that are too large or impossible to encode.
-  muteStreams(exit.cause.reasons)
+  AppValues.muteStreams(exit.cause.reasons)
   const cause = Cause.hasDies(exit.cause) ? tamed(exit.cause, maxMessageSize) : exit.cause
-  const sent = Effect.map(describeFailure({ error: codecs.error, defect: undefined }, cause), (error) => {
+  const sent = Effect.map(ProcedureFormat.describeFailure({ error: codecs.error, defect: undefined }, cause), (error) => {
     if (!Cause.hasFails(exit.cause)) call.outcome = "failed"
-    answerError(call, error, handling.maxMessageSize)
+    ProcedureFormat.answerError(call, error, handling.maxMessageSize)
   })
   if (!Cause.hasDies(exit.cause)) return sent
   return Effect.andThen(logCause(`a handler of ${name} failed`, exit.cause), sent)
@@ -83,19 +66,19 @@ const sendExit = (
 const answer = (handling: Handling, { call, id }: Arrival, input: Exit.Exit<unknown, Schema.SchemaError>) => {
   if (Exit.isFailure(input)) {
     const rejected = Effect.sync(() => {
-      const error = describeInput(handling.name, input.cause)
+      const error = ProcedureFormat.describeInput(handling.name, input.cause)
       call.mismatch = error.message
       call.outcome = "failed"
-      answerError(call, error, handling.maxMessageSize)
+      ProcedureFormat.answerError(call, error, handling.maxMessageSize)
     })
-    if (!Cause.hasDies(input.cause) || tooDeep(Cause.squash(input.cause)) !== undefined) return rejected
+    if (!Cause.hasDies(input.cause) || AppValues.tooDeep(Cause.squash(input.cause)) !== undefined) return rejected
     return Effect.andThen(logCause(`the input schema of ${handling.name} failed`, input.cause), rejected)
   }
   const handled = Effect.suspend((): Effect.Effect<unknown, unknown> => {
     const result = handling.handler(input.value as never, { id, from: call.from })
     if (!Stream.isStream(result)) return result as Effect.Effect<unknown, unknown>
     if (call.isStream) return sendItems(call, result, handling.codecs.yields, handling.maxMessageSize)
-    call.refuse("unsendable", unexpectedStream)
+    call.refuse("unsendable", ProcedureFormat.unexpectedStream)
     return Effect.interrupt
   })
   return Effect.flatMap(Effect.exit(handled), (exit) => sendExit(handling, call, exit))
@@ -109,7 +92,7 @@ const start = (handling: Handling, arrival: Arrival, input: Exit.Exit<unknown, S
   // The handler may have ended its own hold.
   if (!call.isOpen) fiber.interruptUnsafe()
   fiber.addObserver((exit) => {
-    if (Exit.isFailure(exit)) call.refuse("unsendable", reasonOf(exit.cause))
+    if (Exit.isFailure(exit)) call.refuse("unsendable", ProcedureFormat.reasonOf(exit.cause))
     if (call.unsendable === undefined) return
     handling.run(logSafely("Error", `cannot send the answer to a call to ${handling.name}: ${call.unsendable}`))
   })
@@ -124,7 +107,7 @@ export const acceptWith = (handling: Handling): Accept => {
     }
   }
   return (call, body, id) => {
-    const request = decodeRequest(body)
+    const request = ProcedureFormat.decodeRequest(body)
     if (typeof request === "string") return call.refuse("unreadable", request)
     const decoding = handling.run(handling.codecs.input.decode(request.message))
     arrivals.push({ call, id, decoding })

@@ -2,20 +2,10 @@
 import type { ChannelError } from "@gc/core/ChannelError"
 import { Cluster, OptionInvalid } from "@gc/core/Cluster"
 import type * as Field from "@gc/core/Field"
-import {
-  type Codec,
-  codecOf,
-  decode,
-  decodeAnswer,
-  discardAnswer,
-  encodeHead,
-  failWith,
-  outcome,
-  prefix,
-  reasonOf,
-  unreadablePart
-} from "@gc/core/unstable/Calls"
-import { jsonWithin, Oversize } from "@gc/core/unstable/Safeguards"
+import { discardAnswer } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
+import * as ServedNames from "@gc/core/unstable/ServedNames"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type * as Cause from "effect/Cause"
 import * as Deferred from "effect/Deferred"
 import * as Effect from "effect/Effect"
@@ -38,7 +28,7 @@ import { fullText, problemText } from "./texts.ts"
 
 type Items = Stream.Stream<unknown, unknown>
 
-const plainJson: Codec = { encode: Effect.succeed, decode: Effect.succeed }
+const plainJson: ProcedureFormat.Codec = { encode: Effect.succeed, decode: Effect.succeed }
 
 const read = <F extends Field.Fields>(options: Field.Struct<F>, given: unknown) =>
   Effect.fromResult(Result.mapError(options.read(given ?? {}), (wrong) => new OptionInvalid(wrong)))
@@ -49,10 +39,10 @@ export const makeRegistry = Effect.fnUntraced(function* (
 ): Effect.fn.Return<Registry<unknown, unknown, unknown, unknown>, ChannelError | OptionInvalid, Cluster | Scope.Scope> {
   const { error, input, output, yields } = yield* read(schemas, options)
   const codecs: Codecs = {
-    input: input === undefined ? plainJson : codecOf(input),
-    output: output === undefined ? plainJson : codecOf(output),
-    yields: yields === undefined ? plainJson : codecOf(yields),
-    error: codecOf(error ?? Schema.Never)
+    input: input === undefined ? plainJson : ProcedureFormat.codecOf(input),
+    output: output === undefined ? plainJson : ProcedureFormat.codecOf(output),
+    yields: yields === undefined ? plainJson : ProcedureFormat.codecOf(yields),
+    error: ProcedureFormat.codecOf(error ?? Schema.Never)
   }
   const { shutdown, tools } = (yield* Cluster).unstableInternals()
   const engine = yield* openEngine(name)
@@ -106,22 +96,22 @@ export const makeRegistry = Effect.fnUntraced(function* (
   })
 
   const unreadable = (key: string, node: string, detail: string): Effect.Effect<never, RegistryError> => {
-    discardAnswer(calls, prefix + fullName, node)
+    discardAnswer(calls, ServedNames.prefix + fullName, node)
     return fail(key, { code: "unreadable", node, mayHaveRun: true, detail })
   }
 
-  const decodeWith = (codec: Codec, key: string, node: string, json: unknown): Effect.Effect<unknown, RegistryError> =>
+  const decodeWith = (codec: ProcedureFormat.Codec, key: string, node: string, json: unknown): Effect.Effect<unknown, RegistryError> =>
     Effect.catchCause(codec.decode(json), (cause) =>
-      unreadable(key, node, `it does not match the schema: ${reasonOf(cause)}`)
+      unreadable(key, node, `it does not match the schema: ${ProcedureFormat.reasonOf(cause)}`)
     )
 
   /** Returns the JSON value of an answer, or fails with its error. */
   const readAnswer = (key: string, first: number, body: Uint8Array, node: string): Effect.Effect<unknown, unknown> => {
-    const answer = decodeAnswer(first, body)
+    const answer = ProcedureFormat.decodeAnswer(first, body)
     if ("why" in answer) return unreadable(key, node, answer.why)
-    if (first === outcome.value) return Effect.succeed(answer.value)
-    return failWith(codecs.error, answer.value, { node, call: fullName }, () =>
-      discardAnswer(calls, prefix + fullName, node)
+    if (first === ProcedureFormat.outcome.value) return Effect.succeed(answer.value)
+    return ProcedureFormat.failWith(codecs.error, answer.value, { node, call: fullName }, () =>
+      discardAnswer(calls, ServedNames.prefix + fullName, node)
     )
   }
 
@@ -142,8 +132,8 @@ export const makeRegistry = Effect.fnUntraced(function* (
       settings === undefined ? Effect.succeed(defaults) : Effect.orDie(read(callOptions, settings)),
       (checked) =>
         Effect.flatMap(Effect.orDie(codecs.input.encode(given)), (json): Effect.Effect<A, unknown, R> => {
-          const body = jsonWithin(json, maxMessageSize) ?? ""
-          if (!(body instanceof Oversize)) return send(key, body, checked)
+          const body = AppValues.jsonWithin(json, maxMessageSize) ?? ""
+          if (!(body instanceof AppValues.Oversize)) return send(key, body, checked)
           return fail(key, { code: "notSent", node: "", mayHaveRun: false, detail: body.detail })
         })
     )
@@ -193,14 +183,14 @@ export const makeRegistry = Effect.fnUntraced(function* (
     }
     const start = Effect.sync(() =>
       lines.start(key, {
-        body: encodeHead({ stream: true }) + body,
+        body: ProcedureFormat.encodeHead({ stream: true }) + body,
         isRepeatable: repeatable,
         waits: wait,
         onItems: (bytes, node) => {
-          const part = decode(bytes)
+          const part = ProcedureFormat.decode(bytes)
           if ("value" in part && Array.isArray(part.value) && Queue.sizeUnsafe(batches) === 0) {
             Queue.offerUnsafe(batches, decodeItems(key, node, part.value))
-          } else endWith(Stream.fromEffect(unreadable(key, node, unreadablePart)))
+          } else endWith(Stream.fromEffect(unreadable(key, node, ProcedureFormat.unreadablePart)))
         },
         onAnswer: (first, bytes, node) => {
           // A handler that returns a plain value has a stream of one item.

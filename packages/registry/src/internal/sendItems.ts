@@ -1,6 +1,7 @@
 /** Sends the stream that the handler of an Effect app has returned. */
-import { type Codec, Parts, reasonOf, type Served, writeWithin } from "@gc/core/unstable/Calls"
-import { releaseStreams } from "@gc/core/unstable/Safeguards"
+import type { Served } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 
@@ -8,10 +9,10 @@ import * as Stream from "effect/Stream"
 export const sendItems = (
   call: Served,
   items: Stream.Stream<unknown, unknown>,
-  codec: Codec,
+  codec: ProcedureFormat.Codec,
   maxMessageSize: number
 ): Effect.Effect<void, unknown> => {
-  const parts = new Parts(call, maxMessageSize)
+  const parts = new ProcedureFormat.Parts(call, maxMessageSize)
   const confirmation = Effect.callback<void>((resume) => parts.awaitConfirmation(() => resume(Effect.void)))
   const drained: Effect.Effect<void> = Effect.suspend(() =>
     parts.isPending ? Effect.andThen(confirmation, drained) : Effect.void
@@ -24,13 +25,13 @@ export const sendItems = (
   }
   const send = (item: unknown): Effect.Effect<void> =>
     Effect.matchCauseEffect(
-      Effect.map(codec.encode(item), (json) => writeWithin(json ?? null, maxMessageSize)),
+      Effect.map(codec.encode(item), (json) => ProcedureFormat.writeWithin(json ?? null, maxMessageSize)),
       {
         onSuccess: add,
         onFailure: (cause) => {
-          releaseStreams(item)
+          AppValues.releaseStreams(item)
           return Effect.flatMap(drained, () => {
-            call.stop("unsendable", reasonOf(cause))
+            call.stop("unsendable", ProcedureFormat.reasonOf(cause))
             return Effect.interrupt
           })
         }

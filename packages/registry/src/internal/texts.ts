@@ -1,5 +1,5 @@
 /** The sentences of the errors, which are the same in both APIs. */
-import { unexpectedStream } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
 import { printable } from "@gc/core/unstable/Safeguards"
 import type { Problem } from "./lines.ts"
 
@@ -22,7 +22,7 @@ const reasons: { readonly [Code in Problem["code"]]: (node: string) => string } 
 /** Says why a call got no answer. */
 export const problemText = (registry: string, key: string, { code, detail, mayHaveRun, node }: Problem): string =>
   `a call to ${printable(JSON.stringify(key))} in the registry ${registry} failed, because ${reasons[code](node)}` +
-  `${detail ? `: ${detail === unexpectedStream ? "it is a stream; read it with stream()" : detail}` : ""}${mayHaveRun ? "; the handler may have run" : ""}`
+  `${detail ? `: ${detail === ProcedureFormat.unexpectedStream ? "it is a stream; read it with stream()" : detail}` : ""}${mayHaveRun ? "; the handler may have run" : ""}`
 
 export const fullText = (registry: string): string =>
   `cannot hold another key in the registry ${registry}, because this node's keys have reached the limit of 16 MiB; use shorter keys or more nodes`

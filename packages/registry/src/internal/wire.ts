@@ -2,7 +2,7 @@
  * What the nodes of a registry send each other, as calls to one name. A request starts with a line of JSON, which is a
  * `Head`, a `Lookup` or the sender's time. After a head follows the input, and the answers are those of procedures or a `refusal`.
  */
-import { decode } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
 
 export type Head = readonly [
   key: string,
@@ -43,7 +43,7 @@ export const writeLookup = (lookup: Lookup): string => `${JSON.stringify(lookup)
 
 /** Reads the answer to a lookup. Returns `undefined` if it is invalid. */
 export const readFound = (body: Uint8Array): ReadonlyArray<Found> | undefined => {
-  const answer = decode(body)
+  const answer = ProcedureFormat.decode(body)
   if ("why" in answer || !Array.isArray(answer.value)) return undefined
   const isFound = (each: unknown): boolean =>
     Array.isArray(each) && each.length === 2 && each.every(Number.isSafeInteger)
@@ -54,7 +54,7 @@ export const writeTime = (time: number): string => `${time}\n`
 
 /** Reads the first line of a request, which ends before the byte at `end`. Returns `undefined` if it is invalid. */
 export const readLine = (body: Uint8Array, end: number): Head | Lookup | number | undefined => {
-  const line = decode(body.subarray(0, end))
+  const line = ProcedureFormat.decode(body.subarray(0, end))
   if ("why" in line) return undefined
   const { value } = line
   if (Number.isSafeInteger(value)) return value as number

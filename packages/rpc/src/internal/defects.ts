@@ -1,5 +1,6 @@
 import { EncodeFailed } from "@gc/core/ChannelError"
-import { JsonLoss, logCause, muteStreams, peek, tamed, tooDeep } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
+import { logCause, tamed } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
@@ -35,7 +36,7 @@ export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effe
 
 /** Logs the defect of a payload's schema, such as a check whose database is down. */
 export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
-  Cause.hasDies(cause) && tooDeep(Cause.squash(cause)) === undefined
+  Cause.hasDies(cause) && AppValues.tooDeep(Cause.squash(cause)) === undefined
     ? logCause(`the payload schema of "${tag}" failed with a defect`, cause)
     : Effect.void
 
@@ -45,15 +46,15 @@ export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effec
  */
 export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number): Exit.Exit<unknown, unknown> => {
   if (Exit.isSuccess(exit)) return exit
-  muteStreams(exit.cause.reasons)
+  AppValues.muteStreams(exit.cause.reasons)
   return Cause.hasDies(exit.cause) ? Exit.failCause(tamed(exit.cause, limit)) : exit
 }
 
 /** Returns `EncodeFailed` for the error about a request that is too deep or that JSON would change, and any other error as it is. */
 export const explained = (error: unknown): unknown => {
   // The constructor of a schema wraps the overflow of the stack.
-  const cause = peek(error, "cause")
-  const detail = JsonLoss.is(error) ? error.message : tooDeep(Cause.isCause(cause) ? Cause.squash(cause) : error)
+  const cause = AppValues.peek(error, "cause")
+  const detail = AppValues.JsonLoss.is(error) ? error.message : AppValues.tooDeep(Cause.isCause(cause) ? Cause.squash(cause) : error)
   return detail === undefined ? error : new EncodeFailed({ detail })
 }
 

@@ -1,4 +1,4 @@
-import { anyDuration, expectKnown, expectOptions, optional } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -22,15 +22,15 @@ const millis = (input: Duration.Input): number => Duration.toMillis(Duration.fro
 const isNumeric = (given: unknown): boolean => typeof given !== "object" && !Number.isNaN(Number(given))
 
 const networkOptions = Field.struct({
-  latency: anyDuration("How long a packet takes to travel one way.", 0),
-  jitter: anyDuration("The maximum random delay that is added to the latency.", 0),
-  loss: optional<number>("The fraction of packets that are lost.", "a number from 0 to 1", isNumeric),
-  seed: optional<string | number>("The seed for all random numbers.", "a string or a number", () => true),
-  window: optional<number>("How many unread bytes a connection can hold.", "a number of bytes", isNumeric),
-  onEvent: optional<Options["onEvent"]>("Is called for every event.", "a function", Predicate.isFunction)
+  latency: OptionChecks.anyDuration("How long a packet takes to travel one way.", 0),
+  jitter: OptionChecks.anyDuration("The maximum random delay that is added to the latency.", 0),
+  loss: OptionChecks.optional<number>("The fraction of packets that are lost.", "a number from 0 to 1", isNumeric),
+  seed: OptionChecks.optional<string | number>("The seed for all random numbers.", "a string or a number", () => true),
+  window: OptionChecks.optional<number>("How many unread bytes a connection can hold.", "a number of bytes", isNumeric),
+  onEvent: OptionChecks.optional<Options["onEvent"]>("Is called for every event.", "a function", Predicate.isFunction)
 })
 
-const transportOptions = Field.struct({ port: optional<number>("The port to listen on.", "a port", isNumeric) })
+const transportOptions = Field.struct({ port: OptionChecks.optional<number>("The port to listen on.", "a port", isNumeric) })
 
 /**
  * Returns the directions that a route covers: one for `{ from, to }`, and both for a pair of hosts.
@@ -84,7 +84,7 @@ const makeEvents = (now: () => number, onEvent: ((event: NetworkEvent) => void) 
 }
 
 export const makeNetwork = Effect.fnUntraced(function* (given: Options) {
-  const options = expectOptions(networkOptions, given)
+  const options = OptionChecks.expectOptions(networkOptions, given)
   const timeline = yield* makeTimeline
   const machines = makeMachines()
   const events = makeEvents(timeline.now, options.onEvent)
@@ -109,7 +109,7 @@ export const makeNetwork = Effect.fnUntraced(function* (given: Options) {
   const endpointsOf = (machine: Machine) => [...endpoints].filter((endpoint) => endpoint.machine === machine)
   const acknowledge = () => endpoints.forEach((endpoint) => endpoint.acknowledge())
   const transport = (host = `host-${++unnamed}`, settings?: unknown) => {
-    const { port = 0 } = expectOptions(transportOptions, settings)
+    const { port = 0 } = OptionChecks.expectOptions(transportOptions, settings)
     return memoryTransport(simulation, machines.machine(host).name, port)
   }
 
@@ -220,7 +220,7 @@ export const makeNetwork = Effect.fnUntraced(function* (given: Options) {
       machine.up = true
     }),
     flap: (route, settings) =>
-      Effect.sync(() => expectKnown(settings, ["down", "up", "times"])).pipe(
+      Effect.sync(() => OptionChecks.expectKnown(settings, ["down", "up", "times"])).pipe(
         Effect.andThen(blackhole(route)),
         Effect.andThen(Effect.sleep(settings.down)),
         Effect.andThen(reopen(route)),

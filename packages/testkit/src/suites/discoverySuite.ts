@@ -1,6 +1,6 @@
 import type { Discovery } from "@gc/core/Discovery"
 import { describe } from "@effect/vitest"
-import { expectKnown } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import * as Duration from "effect/Duration"
 import * as Peer from "@gc/core/Peer"
 import * as Effect from "effect/Effect"
@@ -79,7 +79,7 @@ export const discoverySuite = (
         '"changes" to the capabilities'
     )
   }
-  expectKnown(capabilities, [
+  OptionChecks.expectKnown(capabilities, [
     "peers",
     "ends",
     "changes",

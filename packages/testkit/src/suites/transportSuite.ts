@@ -1,6 +1,6 @@
 import { type SecurityMode, Transport } from "@gc/core/Transport"
 import { describe } from "@effect/vitest"
-import { expectKnown } from "@gc/core/unstable/Errors"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import { declareSection } from "./internal/declareSection.ts"
@@ -52,7 +52,7 @@ export const transportSuite = <E>(
   capabilities: TransportCapabilities
 ): void =>
   void describe(`${name}: ${summaryOf(capabilities)}`, () => {
-    expectKnown(capabilities, [
+    OptionChecks.expectKnown(capabilities, [
       "protocols",
       "modes",
       "refusal",

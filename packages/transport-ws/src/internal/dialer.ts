@@ -1,6 +1,6 @@
 import * as Address from "@gc/core/Address"
 import { type Framing, openReason } from "@gc/core/StreamTransport"
-import { proven, type Wire } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import * as Transport from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
 import type { Server, Socket } from "node:net"
@@ -46,7 +46,7 @@ const upgraded = (
   socket: Socket,
   address: Address.Address,
   proof: Transport.LinkProof
-): Effect.Effect<Wire, Transport.TransportReason> =>
+): Effect.Effect<Sockets.Wire, Transport.TransportReason> =>
   Effect.callback((resume) => {
     const fail = (reason: Transport.TransportReason) => resume(Effect.fail(reason))
     const reset = () => fail(new Transport.Reset({ code: "ECONNRESET" }))
@@ -85,7 +85,7 @@ export const openWebSocket =
     const upgrade = (proof: Transport.LinkProof) => upgraded(settings, streams, socket, address, proof)
     if (!streams.encrypted) return upgrade({ _tag: "Plain" })
     return Effect.flatMap(
-      proven(streams, socket, (proof) => proof),
+      Sockets.proven(streams, socket, (proof) => proof),
       upgrade
     )
   }

@@ -1,5 +1,5 @@
 import type { Framing } from "@gc/core/StreamTransport"
-import type { Checked } from "@gc/core/unstable/Sockets"
+import type * as Sockets from "@gc/core/unstable/Sockets"
 import * as Result from "effect/Result"
 import type { Server, Socket } from "node:net"
 import type { Options } from "../Ws.ts"
@@ -15,7 +15,7 @@ import { webStreams } from "./streams.ts"
  *
  * @internal
  */
-export const framing = (options: Options): Checked<Framing<Server, Socket>> =>
+export const framing = (options: Options): Sockets.Checked<Framing<Server, Socket>> =>
   Result.map(resolve(options), (settings) => {
     const { path, server } = settings
     return {

@@ -1,4 +1,4 @@
-import { remoteOf, Wire } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import type { LinkProof } from "@gc/core/Transport"
 import type { Socket } from "node:net"
 import type { WebSocket } from "ws"
@@ -33,11 +33,11 @@ export const wireOver = (
   protocol: string,
   proof: LinkProof,
   settings: Settings
-): Wire => {
+): Sockets.Wire => {
   if (settings.keepAlive !== undefined) pingWhenIdle(ws, socket, settings.keepAlive)
-  return new Wire(
+  return new Sockets.Wire(
     new WebSocketStream(ws, socket),
-    remoteOf(transportName, protocol, socket),
+    Sockets.remoteOf(transportName, protocol, socket),
     proof,
     settings.highWaterMark,
     false

@@ -1,4 +1,4 @@
-import type { Notices } from "@gc/core/unstable/Sockets"
+import type * as Sockets from "@gc/core/unstable/Sockets"
 import type { EventEmitter } from "node:events"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Socket } from "node:net"
@@ -99,7 +99,7 @@ export const acceptUpgrade = (
   server: WebSocketServer,
   upgrade: Upgrade,
   settings: Settings,
-  notices: Notices,
+  notices: Sockets.Notices,
   opened: (ws: WebSocket) => void
 ): boolean => {
   const refusal = reasonToRefuse(upgrade.request, settings)

@@ -15,7 +15,7 @@ import type { DiscoveryError } from "@gc/core/Discovery"
 import type { Member } from "@gc/core/Member"
 import { type Activity, type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
-import { summarise } from "@gc/core/unstable/Node"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import { type FormerMember, FormerMembers } from "./formerMembers.ts"
 import { Incidents } from "./incidents.ts"
 import { Jobs } from "./jobs.ts"
@@ -725,7 +725,7 @@ const isOutdated = (gone: Gone, memberCount: number, watchedSince: number, expir
 }
 
 const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>
-  summarise(metadata).entries
+  OwnEntries.summarise(metadata).entries
 
 /** Checks whether the app's entries in the metadata are the same as before. */
 const hasSameEntries = (now: Member, before: Member | undefined): boolean => {

@@ -4,7 +4,7 @@ import * as Field from "@gc/core/Field"
 import { defaultPort } from "@gc/core/NameResolver"
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
-import { advertised } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
@@ -102,7 +102,7 @@ export const listeningPeers = (transport: ConfiguredTransport): ReadonlyArray<Pe
   const here = host === undefined || Address.isUnspecified(host) ? "127.0.0.1" : host
   const url = scalarOption(settings, "advertise")
   const texts = [`${scheme}://${here.includes(":") ? `[${here}]` : here}:${port}`]
-  if (advertise !== undefined) texts.push(Address.format(advertised({ advertise }, scheme, host ?? "::", port)))
+  if (advertise !== undefined) texts.push(Address.format(Sockets.advertised({ advertise }, scheme, host ?? "::", port)))
   else if (typeof url === "string") texts.push(url)
   return texts.flatMap((text) => Option.toArray(Result.getSuccess(viaOf(text))))
 }

@@ -1,8 +1,9 @@
-import { certificateProblems } from "@gc/core/unstable/Sockets"
+import * as Findings from "@gc/core/unstable/Findings"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import { createPrivateKey, X509Certificate } from "node:crypto"
 import { isIP } from "node:net"
 import { messageOf } from "../failure.ts"
-import { failed, type Finding, ok, warning } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 
 /** The files of an mTLS transport and their contents. `node` is absent if the configuration names no node. */
 export interface Material {
@@ -32,9 +33,9 @@ const readAll = (pem: string): ReadonlyArray<X509Certificate> =>
 const certificatesOf = (path: string, pem: string): ReadonlyArray<X509Certificate> | Finding => {
   try {
     const found = readAll(pem)
-    return found.length > 0 ? found : failed("tls", path, "no_certificate")
+    return found.length > 0 ? found : Findings.failed("tls", path, "no_certificate")
   } catch (error) {
-    return failed("tls", path, "no_certificate", messageOf(error))
+    return Findings.failed("tls", path, "no_certificate", messageOf(error))
   }
 }
 
@@ -46,14 +47,14 @@ const endsSoon = (path: string, what: string, certificate: X509Certificate, now:
   const from = Date.parse(certificate.validFrom)
   const to = Date.parse(certificate.validTo)
   if (to < now || to > now + Math.min(soon, (to - from) / 4)) return undefined
-  return warning("tls", path, "certificate_ends_soon", `${what}, on ${date(certificate.validTo)}`)
+  return Findings.warning("tls", path, "certificate_ends_soon", `${what}, on ${date(certificate.validTo)}`)
 }
 
 const keyFits = ({ certFile, key, keyFile }: Material, leaf: X509Certificate): Finding | undefined => {
   try {
-    return leaf.checkPrivateKey(createPrivateKey(key)) ? undefined : failed("tls", keyFile, "key_mismatch", certFile)
+    return leaf.checkPrivateKey(createPrivateKey(key)) ? undefined : Findings.failed("tls", keyFile, "key_mismatch", certFile)
   } catch {
-    return failed("tls", keyFile, "key_unreadable")
+    return Findings.failed("tls", keyFile, "key_unreadable")
   }
 }
 
@@ -69,7 +70,7 @@ const checkCertifiedName = ({ certFile, node }: Material, leaf: X509Certificate)
   if (matches) return undefined
   const seen = alternatives === "" ? "no names (subjectAltName)" : alternatives
   const wanted = isIP(host) === 0 ? `DNS:${host}` : `IP:${host}`
-  return failed("tls", certFile, "certificate_name", `it contains ${seen}, but needs ${wanted} or URI:gc:${node}`)
+  return Findings.failed("tls", certFile, "certificate_name", `it contains ${seen}, but needs ${wanted} or URI:gc:${node}`)
 }
 
 /** Checks the certificate of this node as other nodes will, and its key. */
@@ -82,8 +83,8 @@ export const checkCertificates = (material: Material, now: number): ReadonlyArra
   if (leaf === undefined) return []
   const { certFile } = material
   const problems = [
-    ...certificateProblems(material, now).map(({ part, reason, seen }) =>
-      failed("tls", material[`${part}File`], reason, seen)
+    ...Sockets.certificateProblems(material, now).map(({ part, reason, seen }) =>
+      Findings.failed("tls", material[`${part}File`], reason, seen)
     ),
     endsSoon(certFile, "the certificate", leaf, now),
     ...roots
@@ -97,5 +98,5 @@ export const checkCertificates = (material: Material, now: number): ReadonlyArra
     `the certificate is valid until ${date(leaf.validTo)}, was issued by a root in ${material.caFile}, and ` +
     "matches its key"
   const whose = material.node === undefined ? "" : `; it identifies ${material.node}`
-  return [...problems, ok("tls", certFile, until + whose)]
+  return [...problems, Findings.ok("tls", certFile, until + whose)]
 }

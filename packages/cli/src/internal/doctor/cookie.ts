@@ -1,10 +1,11 @@
 import type { Configuration } from "@gc/core/Configuration"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Machine from "@gc/core/unstable/Machine"
 import * as Option from "effect/Option"
 import { accessSync, constants, existsSync, statSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { messageOf } from "../failure.ts"
-import { failed, type Finding, ok } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 import type { Prepared } from "../cluster/prepare.ts"
 
 /** Whether the cluster needs a cookie. With certificates, it is optional. */
@@ -26,11 +27,11 @@ const obstacleIn = (folder: string): Option.Option<string> => {
 /** Returns the finding for a missing cookie file. A starting node creates the default file itself, if it can. */
 const checkMissingFile = (path: string, isDefault: boolean): Finding => {
   const obstacle = isDefault ? obstacleIn(dirname(path)) : Option.none()
-  if (Option.isSome(obstacle)) return failed("cookie", path, "cookie_unwritable", obstacle.value)
+  if (Option.isSome(obstacle)) return Findings.failed("cookie", path, "cookie_unwritable", obstacle.value)
   const created = isDefault
     ? "a node would create one when it starts, but the other machines would not share it"
     : undefined
-  return failed("cookie", path, "cookie_missing", created)
+  return Findings.failed("cookie", path, "cookie_missing", created)
 }
 
 /** Describes who can read a cookie file whose permissions a node accepts. */
@@ -47,13 +48,13 @@ const protection = (path: string): string => {
 export const checkCookie = ({ configuration, exposed, problem }: Prepared): Finding => {
   const { cookie, cookieFile } = configuration.options
   if (!needsCookie(configuration))
-    return ok("cookie", "", "no cookie is needed, because the nodes authenticate with certificates")
+    return Findings.ok("cookie", "", "no cookie is needed, because the nodes authenticate with certificates")
   if (cookie !== undefined) {
     // GC_COOKIE takes precedence over the cookie file.
     const about = process.env["GC_COOKIE"]?.trim() ? "GC_COOKIE" : configuration.source
     return problem === undefined
-      ? ok("cookie", about, "the cookie is set in the configuration")
-      : failed("cookie", about, "cookie_wrong", problem)
+      ? Findings.ok("cookie", about, "the cookie is set in the configuration")
+      : Findings.failed("cookie", about, "cookie_wrong", problem)
   }
   const home = Machine.home()
   const path =
@@ -63,11 +64,11 @@ export const checkCookie = ({ configuration, exposed, problem }: Prepared): Find
       ".gc.cookie"
     )
   if (cookieFile === undefined && Option.isNone(home)) {
-    return failed("cookie", path, "no_home")
+    return Findings.failed("cookie", path, "no_home")
   }
-  if (problem === undefined) return ok("cookie", path, protection(path))
+  if (problem === undefined) return Findings.ok("cookie", path, protection(path))
   if (!existsSync(path)) return checkMissingFile(path, cookieFile === undefined)
   return exposed === undefined
-    ? failed("cookie", path, "cookie_wrong", problem)
-    : failed("cookie", path, "cookie_exposed", `mode ${exposed}`)
+    ? Findings.failed("cookie", path, "cookie_wrong", problem)
+    : Findings.failed("cookie", path, "cookie_exposed", `mode ${exposed}`)
 }

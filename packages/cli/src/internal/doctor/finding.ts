@@ -1,2 +1,4 @@
-/** The result of one check, as `--json` prints it. The discoveries create theirs with the same functions. */
-export { failed, ok, skipped, type StepFinding as Finding, warning } from "@gc/core/unstable/Errors"
+import type * as Findings from "@gc/core/unstable/Findings"
+
+/** The result of one check, as `--json` prints it. */
+export type Finding = Findings.StepFinding

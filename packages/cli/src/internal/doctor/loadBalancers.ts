@@ -2,10 +2,11 @@ import * as Address from "@gc/core/Address"
 import type { DiagnosedNode } from "@gc/core/Cluster"
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
 import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
-import { type Finding, warning } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 import { type Examined, addressKey } from "./peers.ts"
 
 /**
@@ -63,7 +64,7 @@ const checkPeer = Effect.fnUntraced(function* ({ diagnosis: { node }, peer, sour
     const names = yield* twoNodesAt(observer, each)
     if (names === undefined) continue
     const seen = `${names.join(" and ")} both answered at ${Address.format(each)}`
-    return [warning("peer", `${Peer.format(peer)} (${sources.join(", ")})`, "load_balancer", seen)]
+    return [Findings.warning("peer", `${Peer.format(peer)} (${sources.join(", ")})`, "load_balancer", seen)]
   }
   return []
 })

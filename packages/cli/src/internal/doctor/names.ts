@@ -1,4 +1,5 @@
-import { failed, type Finding, ok, warning } from "./finding.ts"
+import * as Findings from "@gc/core/unstable/Findings"
+import type { Finding } from "./finding.ts"
 import type { Examined } from "./peers.ts"
 
 /** What is known about the node that doctor is checking. */
@@ -26,13 +27,13 @@ const instancesOf = (examined: ReadonlyArray<Examined>): ReadonlyMap<string, Rea
 
 const checkName = (name: string, instances: ReadonlyMap<string, string>, own: Own): Finding | undefined => {
   if (instances.size > 1) {
-    return failed("names", name, "name_conflict", `at ${[...instances.values()].join(" and ")}`)
+    return Findings.failed("names", name, "name_conflict", `at ${[...instances.values()].join(" and ")}`)
   }
   const [[instance, address] = []] = instances
   if (name !== own.name || instance === own.instance) return undefined
   return own.anyPort
-    ? warning("names", name, "name_in_use", `at ${address}`)
-    : failed("names", name, "name_conflict", `one is already running at ${address}`)
+    ? Findings.warning("names", name, "name_in_use", `at ${address}`)
+    : Findings.failed("names", name, "name_conflict", `one is already running at ${address}`)
 }
 
 /** Checks that no two nodes have the same name, because the second one cannot join. */
@@ -41,7 +42,7 @@ export const checkNames = (own: Own, examined: ReadonlyArray<Examined>): Readonl
   const found = [...names].map(([name, each]) => checkName(name, each, own)).filter((each) => each !== undefined)
   if (found.length > 0 || names.size === 0) return found
   return [
-    ok(
+    Findings.ok(
       "names",
       "",
       names.size === 1

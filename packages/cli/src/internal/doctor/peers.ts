@@ -2,8 +2,9 @@ import * as Address from "@gc/core/Address"
 import type { Diagnosis, DiagnosisStep } from "@gc/core/Cluster"
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
-import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 import type { Seen } from "../cluster/sources.ts"
 
 /** The maximum number of peers to check. */
@@ -46,7 +47,7 @@ export const checkLoopback = (
   const [first] = own
   const isFar = peers.some(({ peer: { address } }) => address !== undefined && !Address.isLoopback(address))
   if (first === undefined || !own.every(Address.isLoopback) || !isFar) return []
-  return [warning("advertise", Address.format(first), "loopback_advertised")]
+  return [Findings.warning("advertise", Address.format(first), "loopback_advertised")]
 }
 
 /** The diagnosis of one peer. */
@@ -62,7 +63,7 @@ const findingOf = (
   sources: ReadonlyArray<string>
 ): Finding => {
   const epmd = sources.find((source) => source.startsWith("epmd"))
-  if (reason === "refused" && epmd !== undefined) return failed("peer", about, "stale_registration", epmd)
+  if (reason === "refused" && epmd !== undefined) return Findings.failed("peer", about, "stale_registration", epmd)
   // The peer has too many observers, but may still admit a node.
   const status = reason === "too_many_peers" ? "warning" : "failed"
   return { step: "peer", about, status, reason, detail: `${step}: ${detail}`, remedy }
@@ -80,7 +81,7 @@ const examinePeer = Effect.fnUntraced(function* ({ peer, sources }: Listed, obse
       node === undefined
         ? "the peer responds"
         : `${node.name} responds, and has been up since ${since(node.generation)}`
-    return { peer, sources, diagnosis, finding: ok("peer", about, answer) } satisfies Examined
+    return { peer, sources, diagnosis, finding: Findings.ok("peer", about, answer) } satisfies Examined
   }
   return { peer, sources, diagnosis, finding: findingOf(about, broken, sources) } satisfies Examined
 })
@@ -114,14 +115,14 @@ export const examinePeers = <E, R>(options: {
       const about = `${Peer.format(each.peer)} (${each.sources.join(", ")})`
       yield* report(
         isOwn(each) || node === undefined
-          ? ok("peer", about, "this peer is the node itself")
+          ? Findings.ok("peer", about, "this peer is the node itself")
           : // Virtual machines behind NAT often all have one address, such as 10.0.2.15.
-            failed("peer", about, "same_address")
+            Findings.failed("peer", about, "same_address")
       )
     }
     const others = options.peers.filter((each) => !isOwn(each) && !isHere(each))
     if (others.length === 0 && options.answered) {
-      yield* report(warning("peer", "", "nobody_found"))
+      yield* report(Findings.warning("peer", "", "nobody_found"))
     }
     const examined = yield* Effect.forEach(
       others.slice(0, maxPeers),
@@ -130,7 +131,7 @@ export const examinePeers = <E, R>(options: {
     )
     if (others.length > maxPeers) {
       yield* report(
-        skipped(
+        Findings.skipped(
           "peer",
           "",
           `skipped another ${peerCountText(others.length - maxPeers)}, because doctor checks at most ${maxPeers}`

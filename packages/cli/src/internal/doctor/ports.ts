@@ -6,6 +6,7 @@ import * as Peer from "@gc/core/Peer"
 import type { Reason } from "@gc/core/unstable/Errors"
 import type { Connection, LinkSecurity, Listener, Transport } from "@gc/core/Transport"
 import { TransportError } from "@gc/core/TransportError"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Option from "effect/Option"
@@ -21,7 +22,7 @@ import { networkInterfaces } from "node:os"
 import { messageOf } from "../failure.ts"
 import { addressOptions } from "../cluster/addressOptions.ts"
 import { queryRunningNode } from "./runningNode.ts"
-import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 
 /** What doctor needs to check the ports of one transport. */
 export interface Ports {
@@ -108,10 +109,10 @@ const nameIn = ({ node }: Diagnosis): string | undefined => node?.name
 const leadsElsewhere = Effect.fnUntraced(function* ({ isUncertified, observer }: Ports, address: Address.Address) {
   const text = Address.format(address)
   const who = observer === undefined ? undefined : nameIn(yield* observer.diagnose(Peer.fromAddress(address)))
-  if (who !== undefined) return failed("advertise", text, "another_node", who)
+  if (who !== undefined) return Findings.failed("advertise", text, "another_node", who)
   return isUncertified
-    ? skipped("advertise", text, "cannot connect to this address, because the node's certificate is invalid")
-    : failed("advertise", text, "another_program")
+    ? Findings.skipped("advertise", text, "cannot connect to this address, because the node's certificate is invalid")
+    : Findings.failed("advertise", text, "another_program")
 })
 
 /** The finding for an advertised address at which nothing answers. Other machines may reach one that isn't this machine's. */
@@ -129,8 +130,8 @@ const unanswered = Effect.fnUntraced(function* (
   // Debian resolves the machine's own name to 127.0.1.1, which no interface lists.
   const isForeign = resolved.length > 0 && resolved.every((each) => ![...local, "127.0.1.1"].includes(each.address))
   return advertises(entry) && isForeign
-    ? warning("advertise", Address.format(address), "behind_nat", seen)
-    : failed("advertise", Address.format(address), reason, seen)
+    ? Findings.warning("advertise", Address.format(address), "behind_nat", seen)
+    : Findings.failed("advertise", Address.format(address), reason, seen)
 })
 
 const mayLeadHere = (finding: Finding | undefined): boolean =>
@@ -140,7 +141,7 @@ const unreachable = (ports: Ports, address: Address.Address, error: unknown): Ef
   const reason = error instanceof TransportError ? error.reason : undefined
   if (reason?._tag === "Refused") return unanswered(ports, address, "nobody_there", "the connection was refused")
   if (reason?._tag === "HostUnknown")
-    return Effect.succeed(failed("advertise", Address.format(address), "host_unknown", reason.code))
+    return Effect.succeed(Findings.failed("advertise", Address.format(address), "host_unknown", reason.code))
   return unanswered(ports, address, "not_reachable", reason?.message ?? messageOf(error))
 }
 
@@ -167,7 +168,7 @@ const leadsHere = Effect.fnUntraced(function* (
   }
   if (dialed.success === undefined)
     return yield* unreachable(ports, address, new Error(`no response within ${dialTimeout}`))
-  if (dialed.success) return ok("advertise", text, "this address reaches this machine")
+  if (dialed.success) return Findings.ok("advertise", text, "this address reaches this machine")
   return yield* leadsElsewhere(ports, address)
 })
 
@@ -183,7 +184,7 @@ const listenBriefly = Effect.fnUntraced(function* (ports: Ports, security: LinkS
   const where = advertises(ports.entry)
     ? `transport.${ports.entry.key}`
     : listener.addresses.map(Address.format).join(" ")
-  const findings: Array<Finding> = [ok("listen", where, "the node can listen here")]
+  const findings: Array<Finding> = [Findings.ok("listen", where, "the node can listen here")]
   for (const address of listener.addresses) findings.push(yield* leadsHere(ports, address, security, token))
   const leadHere = listener.addresses.filter((_, index) => mayLeadHere(findings[index + 1]))
   return { findings, addresses: leadHere, instance: undefined } satisfies Found as Found
@@ -201,7 +202,7 @@ const only = (finding: Finding): Found => ({ findings: [finding], addresses: [],
 const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effect.fn.Return<Found> {
   const { node, observer } = ports
   const address = bound(where)
-  if (observer === undefined || address === undefined) return only(failed("listen", where, "port_taken"))
+  if (observer === undefined || address === undefined) return only(Findings.failed("listen", where, "port_taken"))
   const { node: found, steps } = yield* observer.diagnose(Peer.fromAddress(address))
   const last = steps.at(-1)
   if (found === undefined && last?.reason?.startsWith("certificate_") === true) {
@@ -209,29 +210,29 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
       "a process with a certificate is listening here; it is probably this node, but doctor cannot query it: " +
       `${last.detail}`
     // If this node's own certificate is the cause, the `tls` step has already reported it.
-    if (ports.isUncertified) return only(skipped("listen", where, detail))
-    return only({ ...failed("listen", where, last.reason), detail, remedy: last.remedy ?? "" })
+    if (ports.isUncertified) return only(Findings.skipped("listen", where, detail))
+    return only({ ...Findings.failed("listen", where, last.reason), detail, remedy: last.remedy ?? "" })
   }
   if (found === undefined && last?.reason === "wrong_cookie") {
     const detail = "a node with a different cookie is already listening here"
-    return only({ ...failed("listen", where, "wrong_cookie"), detail })
+    return only({ ...Findings.failed("listen", where, "wrong_cookie"), detail })
   }
   const which = last?.reason === "hangs" ? "does not respond, and may be paused" : "is not a node in this cluster"
-  if (found === undefined) return only(failed("listen", where, "port_taken", `the process ${which}`))
-  if (node !== undefined && found.name !== node) return only(failed("listen", where, "port_taken_by_node", found.name))
-  const here = ok("listen", where, `${found.name} is already listening here`)
+  if (found === undefined) return only(Findings.failed("listen", where, "port_taken", `the process ${which}`))
+  if (node !== undefined && found.name !== node) return only(Findings.failed("listen", where, "port_taken_by_node", found.name))
+  const here = Findings.ok("listen", where, `${found.name} is already listening here`)
   const advertised = yield* Effect.forEach(found.addresses, (each) =>
     Effect.gen(function* () {
       const text = Address.format(each)
       const diagnosis = yield* observer.diagnose(Peer.fromAddress(each))
       if (diagnosis.node?.instance === found.instance)
-        return ok("advertise", text, "this address reaches the running node")
+        return Findings.ok("advertise", text, "this address reaches the running node")
       if (diagnosis.node !== undefined) return yield* leadsElsewhere(ports, each)
       const broken = diagnosis.steps.find((step) => !step.ok)
       const seen = broken?.detail ?? "no response"
       return ["refused", "no_connection", "no_answer"].includes(broken?.reason ?? "")
         ? yield* unanswered(ports, each, "nobody_there", seen)
-        : failed("advertise", text, "nobody_there", seen)
+        : Findings.failed("advertise", text, "nobody_there", seen)
     })
   )
   const addresses = found.addresses.filter((_, index) => mayLeadHere(advertised[index]))
@@ -249,7 +250,7 @@ const moved = (found: Found): Found => ({
   ...found,
   findings: found.findings.map((each) =>
     each.reason === "port_taken" || each.reason === "port_taken_by_node" || each.reason === "wrong_cookie"
-      ? ok("listen", each.about, `${each.detail}; this node will pick a free port, which its discovery announces`)
+      ? Findings.ok("listen", each.about, `${each.detail}; this node will pick a free port, which its discovery announces`)
       : each
   )
 })
@@ -272,12 +273,12 @@ const checkLoopbackOnly = Effect.fnUntraced(function* (entry: ConfiguredTranspor
     // A server listens on the first address of a name.
     const bound = yield* Effect.option(Effect.tryPromise(() => lookup(host)))
     if (Option.isSome(bound) && isLoopback(bound.value.address)) {
-      return [warning("listen", about, "loopback_name", `${host} resolves to ${bound.value.address}`)]
+      return [Findings.warning("listen", about, "loopback_name", `${host} resolves to ${bound.value.address}`)]
     }
   }
   const isUnmet = advertise?.host.includes("/") === true && !/^(127\.|::1\/)/.test(advertise.host)
   return isUnmet && addresses.length > 0 && addresses.every(Address.isLoopback)
-    ? [warning("advertise", about, "no_own_address", advertise.host)]
+    ? [Findings.warning("advertise", about, "no_own_address", advertise.host)]
     : []
 })
 
@@ -293,7 +294,7 @@ export const checkPorts = (ports: Ports): Effect.Effect<Found> => {
         )
       const why = listenReasons[reason._tag] ?? "cannot_listen"
       const seen = "detail" in reason ? reason.detail : undefined
-      return Effect.succeed(only(failed("listen", address, why, seen)))
+      return Effect.succeed(only(Findings.failed("listen", address, why, seen)))
     }),
     Effect.flatMap((found) =>
       Effect.map(checkLoopbackOnly(ports.entry, found), (more) => ({
@@ -307,6 +308,6 @@ export const checkPorts = (ports: Ports): Effect.Effect<Found> => {
 
 /** The findings for a transport that cannot be created. */
 export const unusable = (key: string, error: unknown): ReadonlyArray<Finding> => [
-  failed("listen", `transport.${key}`, "transport_unusable", messageOf(error)),
-  skipped("advertise", `transport.${key}`, "cannot check this without a working transport")
+  Findings.failed("listen", `transport.${key}`, "transport_unusable", messageOf(error)),
+  Findings.skipped("advertise", `transport.${key}`, "cannot check this without a working transport")
 ]

@@ -1,11 +1,12 @@
 import type { Activity, Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/Cluster"
+import * as Findings from "@gc/core/unstable/Findings"
 import { isLost } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import * as Stream from "effect/Stream"
-import { type Finding, ok, skipped, warning } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 import { addressKey, type Examined, peerCountText } from "./peers.ts"
 import { nameOf } from "../print/printPeerStatus.ts"
 
@@ -33,20 +34,20 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
   const old = peers.filter((peer) => isLost(peer) && !isRecentlyLost(peer, now))
   const detail = `the node is still searching for members that it lost over an hour ago, or before others joined (${listNames(old)}), which only matters if they are running`
   return [
-    ...(recent.length > 0 ? [warning("running", name, "members_lost", listNames(recent))] : []),
-    ...(old.length > 0 ? [ok("running", name, detail)] : [])
+    ...(recent.length > 0 ? [Findings.warning("running", name, "members_lost", listNames(recent))] : []),
+    ...(old.length > 0 ? [Findings.ok("running", name, detail)] : [])
   ]
 }
 
 /** The warnings in the report of the node `name`. The peers that it can't reach are left to `checkMissed`, which knows why. */
 const warningsIn = (name: string, { contested, faults }: Activity): ReadonlyArray<Finding> => [
-  ...contested.map((each) => warning("running", each, "name_conflict")),
+  ...contested.map((each) => Findings.warning("running", each, "name_conflict")),
   ...faults.flatMap(({ about, cause, count, detail }) => {
     const times = `${count} times in the last 10 minutes`
-    if (cause === "keeps_restarting") return warning("running", about, cause, times)
-    if (cause === "link_keeps_breaking") return warning("running", [name, about].toSorted().join(" and "), cause, times)
+    if (cause === "keeps_restarting") return Findings.warning("running", about, cause, times)
+    if (cause === "link_keeps_breaking") return Findings.warning("running", [name, about].toSorted().join(" and "), cause, times)
     const seen = detail === undefined ? `the log of ${name} has the error` : `${name} says: ${detail}`
-    return cause === "source_failed" ? warning("running", about, cause, seen) : []
+    return cause === "source_failed" ? Findings.warning("running", about, cause, seen) : []
   })
 ]
 
@@ -74,7 +75,7 @@ const checkMissed = (
 ): Effect.Effect<ReadonlyArray<Finding>> =>
   Effect.map(Effect.result(observer.peers(asked)), (answer) => {
     if (Result.isFailure(answer))
-      return [skipped("running", name, `the node did not report its peers: ${answer.failure.detail}`)]
+      return [Findings.skipped("running", name, `the node did not report its peers: ${answer.failure.detail}`)]
     const peers = answer.success.peers.filter(matters)
     const connected = peers.filter(({ state }) => state === "connected").length
     const missed = peers.flatMap((peer): ReadonlyArray<Finding> => {
@@ -95,7 +96,7 @@ const checkMissed = (
       ]
     })
     return [
-      ok("running", name, `the node is connected to ${peerCountText(connected)}`),
+      Findings.ok("running", name, `the node is connected to ${peerCountText(connected)}`),
       ...missed,
       ...checkLost(name, peers, Date.now())
     ]

@@ -1,8 +1,9 @@
 import { isUnspecified } from "@gc/core/Address"
 import type { Configuration, ConfiguredTransport } from "@gc/core/Configuration"
 import { defaultPort } from "@gc/core/NameResolver"
+import * as Findings from "@gc/core/unstable/Findings"
 import { addressOptions } from "../cluster/addressOptions.ts"
-import { failed, type Finding } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 
 /** The host and port to which a gc transport binds. `host` is undefined for all interfaces. */
 interface Binding {
@@ -33,7 +34,7 @@ export const checkSamePort = ({ options, transports }: Configuration): ReadonlyA
     const other = bindings.slice(0, index).find((each) => collides(each, binding))
     if (other === undefined) return []
     return [
-      failed(
+      Findings.failed(
         "listen",
         `transport.${binding.key}`,
         "port_twice",

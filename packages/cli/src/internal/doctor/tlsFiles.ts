@@ -1,13 +1,14 @@
 import type { Configuration, ConfiguredTransport } from "@gc/core/Configuration"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Machine from "@gc/core/unstable/Machine"
-import { pemFileText } from "@gc/core/unstable/Sockets"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import { readFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"
 import { messageOf } from "../failure.ts"
 import type { Material } from "./certificates.ts"
-import { failed, type Finding } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 
 const files = ["certFile", "keyFile", "caFile"] as const
 
@@ -46,9 +47,9 @@ export const materialOf = Effect.fnUntraced(function* (
   ] as const) {
     const place = resolvePath(path, source)
     try {
-      read.set(name, yield* pemFileText(readFileSync(place)))
+      read.set(name, yield* Sockets.pemFileText(readFileSync(place)))
     } catch (error) {
-      return failed("tls", place, "file_unreadable", `transport.${key}.tls.${name}: ${messageOf(error)}`)
+      return Findings.failed("tls", place, "file_unreadable", `transport.${key}.tls.${name}: ${messageOf(error)}`)
     }
   }
   return {

@@ -2,11 +2,12 @@
 import type { Member } from "@gc/core/Member"
 import { type JobStatus, jobsOf, type Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
+import * as Findings from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import { secondOf } from "../listings.ts"
 import { askAboutWork, type WorkReports } from "../workReports.ts"
-import { type Finding, ok, skipped } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 
 const step = "work"
 
@@ -66,7 +67,7 @@ const findingsOfWork = (members: ReadonlyArray<Member>, work: WorkReports): Read
       'if this machine should be able to reach those nodes, check that they respond, and their "advertise" option'
     return [...warnings, warn("", "work_unknown", detail, remedy)]
   }
-  return warnings.length > 0 ? warnings : [ok(step, "", "no job is failing, is quarantined or has lost its leader")]
+  return warnings.length > 0 ? warnings : [Findings.ok(step, "", "no job is failing, is quarantined or has lost its leader")]
 }
 
 const membersOf = (observer: Observer, peer: Peer) =>
@@ -85,4 +86,4 @@ export const checkWork = (observer: Observer, peer: Peer): Effect.Effect<Readonl
     // A node lists itself first.
     const reached = new Map(members.slice(0, 1).map(({ name }) => [name, peer]))
     return findingsOfWork(members, yield* askAboutWork(observer, members, reached))
-  }).pipe(Effect.orElseSucceed(() => [skipped(step, "", "no node has listed its members, so their work is unknown")]))
+  }).pipe(Effect.orElseSucceed(() => [Findings.skipped(step, "", "no node has listed its members, so their work is unknown")]))

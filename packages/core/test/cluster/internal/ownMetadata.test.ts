@@ -1,4 +1,4 @@
-import { summarise } from "@gc/core/unstable/Node"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import { describe, expect, it } from "vitest"
 
 describe("summarise", () => {
@@ -12,7 +12,7 @@ describe("summarise", () => {
       "call.centre": "north",
       zone: "1a"
     }
-    expect(summarise(metadata)).toEqual({
+    expect(OwnEntries.summarise(metadata)).toEqual({
       counts: ["2 names", "1 presence", "1 leader or schedule"],
       entries: [
         ["call.centre", "north"],
@@ -28,11 +28,11 @@ describe("summarise", () => {
       "socket.io": "1",
       "socket.io.relay": "Zk3-a_9Q"
     }
-    expect(summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
+    expect(OwnEntries.summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
   })
 
   it('says "more than 2 names" if a node announces two names and a list of further ones', () => {
-    const summary = summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
+    const summary = OwnEntries.summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
     expect(summary).toEqual({ counts: ["more than 2 names"], entries: [] })
   })
 })

@@ -1,5 +1,5 @@
 import type * as Cluster from "@gc/core/Cluster"
-import { ownKeys, ownValue } from "@gc/core/unstable/Node"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import { printable } from "@gc/core/unstable/Safeguards"
 import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Effect from "effect/Effect"
@@ -21,7 +21,7 @@ export const compareShardSettings = (
   Effect.gen(function* () {
     const own = formatSettings(yield* ShardingConfig.ShardingConfig)
     yield* Effect.mapError(
-      cluster.annotate(ownKeys.shards.key, own),
+      cluster.annotate(OwnEntries.ownKeys.shards.key, own),
       (cause) => new SetupFailed({ reason: "metadata", cause })
     )
     const known = new Map<string, string>()
@@ -29,7 +29,7 @@ export const compareShardSettings = (
       Stream.runForEach(cluster.events, (event) => {
         if (event._tag !== "Up" && event._tag !== "Updated") return Effect.void
         const { metadata, name } = event.member
-        const theirs = ownValue(metadata, ownKeys.shards) ?? own
+        const theirs = OwnEntries.ownValue(metadata, OwnEntries.ownKeys.shards) ?? own
         if (theirs === (known.get(name) ?? own)) return Effect.void
         known.set(name, theirs)
         return theirs === own ? Effect.void : Effect.logError(printable(difference(name, theirs, own)))

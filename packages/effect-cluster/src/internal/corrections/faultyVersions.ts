@@ -15,7 +15,8 @@
  * run has passed all earlier steps, and so knows their compensations.
  */
 import { monotonicMillis } from "@gc/core/unstable/Machine"
-import { isError, oneLine } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
+import { oneLine } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import { MalformedMessage } from "effect/cluster/ClusterError"
 import { type EntityAddress, make as makeAddress } from "effect/cluster/EntityAddress"
@@ -129,7 +130,7 @@ const isUnreadable = (cause: Cause.Cause<unknown>): boolean =>
 
 /** Returns the first line of an exception's stack, with which a developer can find the mistake. */
 const placeOf = (error: unknown): string => {
-  const [, place] = (isError(error) && /^ +(at .*)/m.exec(error.stack ?? "")) || []
+  const [, place] = (AppValues.isError(error) && /^ +(at .*)/m.exec(error.stack ?? "")) || []
   return place === undefined ? "" : ` ${oneLine(place)}`
 }
 

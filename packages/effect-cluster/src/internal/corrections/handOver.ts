@@ -5,7 +5,7 @@
  * entity go one at a time, and so keep their order. A node that stops waits for them for up to `drainTimeout`.
  */
 import { Cluster } from "@gc/core/Cluster"
-import { textOf } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type { Sharding } from "effect/cluster/Sharding"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
@@ -48,7 +48,7 @@ export const makeHandOver = (
         yield* Effect.catchCause(send(sharding), (cause) =>
           warnOfLoss(
             entityType,
-            `their entity has moved, and its next owner failed with ${textOf(Cause.squash(cause))}`
+            `their entity has moved, and its next owner failed with ${AppValues.textOf(Cause.squash(cause))}`
           )
         )
       }

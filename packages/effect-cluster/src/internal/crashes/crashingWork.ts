@@ -17,14 +17,7 @@
  *
  * An ordinary call has a caller who can be told, so `lostCalls.ts` ends it instead.
  */
-import {
-  countAtStake,
-  healthyAfter,
-  lastWaitsUntil,
-  logEarlyAttempt,
-  quarantineOf,
-  reportQuarantine
-} from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { EntityId } from "effect/cluster/EntityId"
 import * as ShardId from "effect/cluster/ShardId"
@@ -98,15 +91,15 @@ export const crashingWork: Correction = (node) => {
   /** Returns when the work may start. `diedAt` is the time of its last death, which is never in the future. */
   const waitsUntil = Effect.fnUntraced(function* (suspect: Suspect, diedAt: number, now: number) {
     const { isGuess, name, row, shardId } = suspect
-    let until = Math.min(diedAt, row.diedAt) + quarantineOf(row.id, row.deaths)
+    let until = Math.min(diedAt, row.diedAt) + Quarantine.quarantineOf(row.id, row.deaths)
     const earlyAt = until > now ? yield* down.earlyAttemptAt(shardId.group, diedAt) : Infinity
     until = Math.min(until, earlyAt)
-    const lastUntil = lastWaitsUntil({ count: row.deaths, at: diedAt }, down.backAt())
+    const lastUntil = Quarantine.lastWaitsUntil({ count: row.deaths, at: diedAt }, down.backAt())
     const mayWait = lastUntil > Math.max(until, now) && !isGuess
     // The quarantine stays while this runner waits for another, because that one may bring the fix.
     if (mayWait && (yield* down.isLastIn(shardId.group))) return lastUntil
     if (earlyAt <= now) {
-      logEarlyAttempt(cluster, name)
+      Quarantine.logEarlyAttempt(cluster, name)
       suspect.row = withoutQuarantine(row, now)
       yield* tolerate(saveRow(sql, { ...suspect.row, runner: null }), "start")
     }
@@ -127,7 +120,7 @@ export const crashingWork: Correction = (node) => {
     if (left <= 0) return
     if (suspect.phase === "found") yield* tolerate(saveRow(sql, { ...suspect.row, runner: null }), "start")
     suspect.phase = "waiting"
-    yield* reportQuarantine(cluster, { kind, name, deaths: suspect.row.deaths, until: beganAt + left })
+    yield* Quarantine.reportQuarantine(cluster, { kind, name, deaths: suspect.row.deaths, until: beganAt + left })
     for (left = yield* remaining; left > 0; left = yield* remaining) {
       yield* Effect.sleep(Math.min(Math.ceil(left), checkInterval))
       if (!(yield* isOwner(suspect))) return yield* giveUp
@@ -150,7 +143,7 @@ export const crashingWork: Correction = (node) => {
     const attempt = Scope.forkUnsafe(scope)
     suspect.phase = "running"
     yield* Scope.addFinalizer(attempt, end)
-    const deaths = countAtStake(row.deaths, suspects.isVeteran(row), isReleased(row, yield* Clock.currentTimeMillis))
+    const deaths = Quarantine.countAtStake(row.deaths, suspects.isVeteran(row), isReleased(row, yield* Clock.currentTimeMillis))
     yield* tolerate(saveRow(sql, { ...row, deaths, runner: self }), "start")
     const cancel = internals.shutdown.onStopping(() => {
       if (crashedAt() === undefined) internals.fork(tolerate(releaseRow(sql, row, self), "start"))
@@ -162,7 +155,7 @@ export const crashingWork: Correction = (node) => {
   /** Admits work that goes on after its start. */
   const admitLasting = Effect.fnUntraced(function* (suspect: Suspect, scope: Scope.Scope) {
     const clear = yield* admit(suspect, scope)
-    yield* Effect.forkIn(Effect.andThen(Effect.timeoutOption(suspect.cleared.await, healthyAfter), clear), scope)
+    yield* Effect.forkIn(Effect.andThen(Effect.timeoutOption(suspect.cleared.await, Quarantine.healthyAfter), clear), scope)
   })
 
   /** Lets the answer to a claimed message clear its entity. */

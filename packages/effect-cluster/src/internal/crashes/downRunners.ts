@@ -1,6 +1,6 @@
 /** Remembers which runners have gone down, and which have been replaced by a deploy. It doesn't matter how a runner ends once it is told to stop. */
 import { Cluster } from "@gc/core/Cluster"
-import { Departures } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { RunnerStorage } from "effect/cluster/RunnerStorage"
 import { shardGroupConfig, ShardingConfig } from "effect/cluster/ShardingConfig"
 import * as Clock from "effect/Clock"
@@ -62,7 +62,7 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
 
   // Only the member has the version of the app.
   const self = (yield* cluster.members).find((member) => member.self) ?? cluster.self
-  const departures = new Departures(self)
+  const departures = new Quarantine.Departures(self)
   // The last runner of a deploy can get the shards of one that it has never met. If that one has crashed, the table shows it.
   const predecessor = { ...self, instance: "", generation: -Infinity }
   departures.onCandidate(predecessor)

@@ -5,7 +5,7 @@
  * An attempt that fails is only remembered. It counts when the call is about to be sent again and that runner has gone down since the
  * attempt began, so a broken link, a move and a deploy count for nothing.
  */
-import { healthyAfter, quarantineAfter } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { printable } from "@gc/core/unstable/Safeguards"
 import { AlreadyProcessingMessage, EntityNotAssignedToRunner } from "effect/cluster/ClusterError"
 import { Persisted } from "effect/cluster/ClusterSchema"
@@ -57,12 +57,12 @@ export const lostCalls: Correction = ({ down }) => {
       // A stream can run for so long that two deaths have nothing to do with each other.
       const deaths = [...failed].flatMap(([key, { deathsBefore, runner }]) => {
         const death = down.deathOf(key)
-        const counts = death !== undefined && death.index >= deathsBefore && now - death.at < healthyAfter
+        const counts = death !== undefined && death.index >= deathsBefore && now - death.at < Quarantine.healthyAfter
         return counts ? [{ node: runner.host, at: death.at }] : []
       })
       const [first, second] = deaths
       if (first !== undefined && second !== undefined) return yield* lostError(message, tag, [first.node, second.node])
-      const isEarly = first !== undefined && Math.abs(now - first.at) < quarantineAfter(1, true)
+      const isEarly = first !== undefined && Math.abs(now - first.at) < Quarantine.quarantineAfter(1, true)
       if (isEarly && (yield* down.isLastIn(address.shardId.group)))
         return yield* new EntityNotAssignedToRunner({ address })
       return yield* send

@@ -1,5 +1,5 @@
 /** Decides which entities and singletons may have ended the previous owner of their shard. `crashingWork.ts` explains the rules. */
-import { healthyAfter } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as ShardId from "effect/cluster/ShardId"
 import * as Clock from "effect/Clock"
@@ -100,7 +100,7 @@ export const makeSuspects = ({ config, down, scope, sql }: Node): Suspects => {
   const recentDeath = (alive: ReadonlySet<string>, noticeAt: number, now: number): Takeover["death"] => {
     // A runner that stops removes its registration. If none of the registered runners is left, they have died before this one started.
     const isFirst = !hasTakenOver && !(earlierRunners ?? []).some((runner) => alive.has(runner))
-    const haveAllDied = isFirst && ((earlierRunners ?? []).length > 0 || now - noticeAt < healthyAfter)
+    const haveAllDied = isFirst && ((earlierRunners ?? []).length > 0 || now - noticeAt < Quarantine.healthyAfter)
     hasTakenOver = true
     const at = haveAllDied ? now : Math.max(down.latest()?.at ?? -Infinity, noticeAt)
     if (at > (death?.at ?? -Infinity)) death = { at, setups: 0 }

@@ -1,8 +1,8 @@
 /** Tells a process that stops after an uncaught error from one that a deploy stops, on that node and on the others. */
 import { Cluster } from "@gc/core/Cluster"
 import type { Member } from "@gc/core/Member"
-import * as Features from "@gc/core/unstable/Features"
-import { ownKeys, ownValue } from "@gc/core/unstable/Node"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import * as Effect from "effect/Effect"
 import * as Scope from "effect/Scope"
 
@@ -14,7 +14,7 @@ export type CrashedAt = (isMove?: boolean) => number | undefined
 
 /** Whether a member has begun to stop, and not because of an uncaught error. */
 export const isToldToStop = ({ metadata }: Member): boolean =>
-  ownValue(metadata, ownKeys.stopping) !== undefined && ownValue(metadata, ownKeys.deaths) === undefined
+  OwnEntries.ownValue(metadata, OwnEntries.ownKeys.stopping) !== undefined && OwnEntries.ownValue(metadata, OwnEntries.ownKeys.deaths) === undefined
 
 /**
  * Watches for uncaught errors until the scope closes, by the same rules as the guard of jobs. A node that begins to stop after one
@@ -24,11 +24,11 @@ export const watchCrashes: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope
   const cluster = yield* Cluster
   const scope = yield* Effect.scope
   const internals = cluster.unstableInternals()
-  const recent = yield* Features.watchUncaught(cluster)
+  const recent = yield* Quarantine.watchUncaught(cluster)
   const cancel = internals.shutdown.onStopping(() => {
     const uncaught = recent()
     if (uncaught === undefined) return
-    const report = cluster.annotate(ownKeys.deaths.key, `1 ${Math.floor(uncaught.at)} busy`)
+    const report = cluster.annotate(OwnEntries.ownKeys.deaths.key, `1 ${Math.floor(uncaught.at)} busy`)
     internals.fork(Effect.ignore(Scope.provide(report, scope), { log: "Warn" }))
   })
   yield* Effect.addFinalizer(() => Effect.sync(cancel))

@@ -1,13 +1,13 @@
 import type { Member } from "@gc/core/Member"
 import type * as Cluster from "@gc/core/Cluster"
-import { ownKeys, ownValue } from "@gc/core/unstable/Node"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import type { MachineId } from "effect/cluster/MachineId"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 
 /** Whether a member has announced that it is registered as a runner. */
-export const isAnnounced = ({ metadata }: Member): boolean => ownValue(metadata, ownKeys.runner) !== undefined
+export const isAnnounced = ({ metadata }: Member): boolean => OwnEntries.ownValue(metadata, OwnEntries.ownKeys.runner) !== undefined
 
 /** Announces a machine ID to all members, in one entry of this node's metadata. */
 export interface Announcement {

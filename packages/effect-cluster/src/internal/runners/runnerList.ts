@@ -18,7 +18,7 @@
  */
 import type * as Cluster from "@gc/core/Cluster"
 import { monotonicMillis } from "@gc/core/unstable/Machine"
-import { ownKeys } from "@gc/core/unstable/Node"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import type { PersistenceError } from "effect/cluster/ClusterError"
 import type { Runner } from "effect/cluster/Runner"
 import type * as RunnerStorage from "effect/cluster/RunnerStorage"
@@ -78,7 +78,7 @@ export const makeRunnerList = (
       cached = undefined
     }
     const members = yield* watchMembers(cluster, invalidate)
-    const { announce, withdraw } = yield* makeAnnouncement(cluster, ownKeys.runner.key)
+    const { announce, withdraw } = yield* makeAnnouncement(cluster, OwnEntries.ownKeys.runner.key)
 
     /** Removes the runners that have ended. Each is removed only once: if it is listed again, it is alive. */
     const removeEnded = Effect.fnUntraced(function* (listed: ReadonlyArray<Runner>, ends: Members["ends"]) {

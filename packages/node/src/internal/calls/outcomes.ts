@@ -1,12 +1,12 @@
 /** Handles what the app's functions return and throw. */
 import { soon } from "@gc/core/unstable/Features"
-import { peek } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 
 export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function"
 
 /** Whether an error only says that a signal has stopped something. */
-export const isAbort = (error: unknown): boolean => peek(error, "name") === "AbortError"
+export const isAbort = (error: unknown): boolean => AppValues.peek(error, "name") === "AbortError"
 
 /** `process.nextTick` as it was when gc was loaded, so that a test can replace it without holding up messages. */
 const nextTick: (action: () => void) => void = process.nextTick.bind(process)

@@ -1,5 +1,6 @@
-import { Parts, type Served } from "@gc/core/unstable/Calls"
-import { attempt, copyOfError, peek, releaseStreams } from "@gc/core/unstable/Safeguards"
+import type { Served } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
+import * as AppValues from "@gc/core/unstable/AppValues"
 
 /**
  * A uniform reader for the stream or iterable that a handler has returned. `close` ends it even
@@ -29,7 +30,7 @@ const takeOver = (items: AsyncIterable<unknown>): Items => {
   const iterator = items[Symbol.asyncIterator]()
   // If `[Symbol.asyncIterator]` is `async` by mistake, it returns a promise, whose rejection must
   // not go unhandled.
-  attempt(() => iterator)
+  AppValues.attempt(() => iterator)
   const close = async (): Promise<unknown> => {
     readable?.destroy?.()
     return iterator.return?.()
@@ -38,7 +39,7 @@ const takeOver = (items: AsyncIterable<unknown>): Items => {
 }
 
 /** Releases what a stream holds, although nobody has read it. */
-export const discardItems = (items: AsyncIterable<unknown>): void => attempt(() => takeOver(items).close())
+export const discardItems = (items: AsyncIterable<unknown>): void => AppValues.attempt(() => takeOver(items).close())
 
 /**
  * Sends the items of a handler, and settles once the caller has confirmed the last part, so that items arrive before an error. An item that
@@ -51,7 +52,7 @@ export const sendItems = async (
   maxMessageSize: number,
   encode: (item: unknown) => string | Promise<string>
 ): Promise<void> => {
-  const parts = new Parts(call, maxMessageSize)
+  const parts = new ProcedureFormat.Parts(call, maxMessageSize)
   const confirmation = () => new Promise<void>((resolve) => parts.awaitConfirmation(resolve))
   const drain = async (): Promise<void> => {
     while (parts.isPending) await confirmation()
@@ -73,16 +74,16 @@ export const sendItems = async (
   try {
     while (call.isOpen) {
       const { done, value } = await iterator.next()
-      if (!call.isOpen) releaseStreams(value)
+      if (!call.isOpen) AppValues.releaseStreams(value)
       if (done === true || !call.isOpen) break
       let json: string
       try {
         const encoded = encode(value)
         json = typeof encoded === "string" ? encoded : await encoded
       } catch (error) {
-        releaseStreams(value)
+        AppValues.releaseStreams(value)
         await drain()
-        call.stop("unsendable", copyOfError(error).message)
+        call.stop("unsendable", AppValues.copyOfError(error).message)
         break
       }
       if (!call.isOpen) break
@@ -91,7 +92,7 @@ export const sendItems = async (
       if (parts.isFull) await confirmation()
     }
   } catch (error) {
-    if (!signal.aborted || peek(error, "code") !== "ERR_STREAM_PREMATURE_CLOSE") throw error
+    if (!signal.aborted || AppValues.peek(error, "code") !== "ERR_STREAM_PREMATURE_CLOSE") throw error
   } finally {
     await drain()
   }

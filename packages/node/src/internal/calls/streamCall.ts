@@ -1,4 +1,4 @@
-import { decode, unreadablePart } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
 import { validate } from "../codecs.ts"
 import { PendingCall } from "./pendingCall.ts"
 
@@ -10,7 +10,7 @@ export class StreamCall extends PendingCall {
   #wake = (): void => {}
 
   override onPart(body: Uint8Array): void {
-    const part = decode(body)
+    const part = ProcedureFormat.decode(body)
     this.#server = this.node
     if ("value" in part && Array.isArray(part.value) && this.#unread === undefined) {
       this.stopTimer()
@@ -18,7 +18,7 @@ export class StreamCall extends PendingCall {
       return this.#wake()
     }
     this.cancel(false)
-    this.fail(this.unreadable(this.#server, unreadablePart), this.#server)
+    this.fail(this.unreadable(this.#server, ProcedureFormat.unreadablePart), this.#server)
   }
 
   /** A handler that returns a plain value has a stream of one item. */

@@ -1,5 +1,5 @@
 import { Cluster, type Service } from "@gc/core/Cluster"
-import { prefix } from "@gc/core/unstable/Calls"
+import * as ServedNames from "@gc/core/unstable/ServedNames"
 import type { BackgroundWork } from "@gc/core/unstable/Node"
 import { openEngine } from "@gc/registry/unstable/Engine"
 import * as Context from "effect/Context"
@@ -55,7 +55,7 @@ export class ClusterRegistries {
       const opening = Effect.provideService(openEngine(name, this.#background), Cluster, this.#cluster)
       const engine = await runner.run(Scope.provide(opening, scope))
       const timers = Context.get(runner.context, CallTimers)
-      const caller = { calls: engine.calls, timers, engine, registry: name, served: prefix + engine.fullName }
+      const caller = { calls: engine.calls, timers, engine, registry: name, served: ServedNames.prefix + engine.fullName }
       return new ClusterRegistry(caller, schemas, this.#onError)
     } catch (error) {
       forget()

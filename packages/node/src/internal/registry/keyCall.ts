@@ -1,4 +1,4 @@
-import { encodeHead } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
 import { type Engine, type Problem, problemText, type Ticket } from "@gc/registry/unstable/Engine"
 import { CallError, type CallErrorCode, type GcError } from "../../GcError.ts"
 import type { Settings } from "../calls/callSettings.ts"
@@ -119,6 +119,6 @@ export const keyCall: Create<PendingCall> = (caller, key, body, settings, resolv
 export const keyStream: Create<StreamCall> = (caller, key, body, settings, resolve) => {
   const call = new KeyStream(caller, caller.served, body, settings, resolve)
   call.key = key
-  call.body = encodeHead({ stream: true }) + call.body
+  call.body = ProcedureFormat.encodeHead({ stream: true }) + call.body
   return call
 }

@@ -1,5 +1,5 @@
 /** Reads the Standard JSON Schema of a schema's input, for the libraries that have no reader of their own. */
-import { peek } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import { admitsByShapes, isObject } from "./fits.ts"
 import {
   array,
@@ -103,7 +103,7 @@ const anyOf = (shapes: ReadonlyArray<Shape>): Shape => {
 const targetOf = (root: JsonSchema, reference: string): Part => {
   const [start, ...keys] = reference.split("/").map((key) => key.replaceAll("~1", "/").replaceAll("~0", "~"))
   const target =
-    start === "#" ? keys.reduce<unknown>((part, key) => peek(part, decodeURIComponent(key)), root) : undefined
+    start === "#" ? keys.reduce<unknown>((part, key) => AppValues.peek(part, decodeURIComponent(key)), root) : undefined
   if (target === undefined)
     throw new Unlisted(`it refers to ${reference}, which it doesn't contain; define that type in it`)
   return target as Part

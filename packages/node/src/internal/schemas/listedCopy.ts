@@ -1,5 +1,5 @@
 /** Copies the parts of a value that a shape lists, as `JSON.stringify` would read them. `shape.ts` explains the mechanism. */
-import { lossOf } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type { StandardSchema } from "../../Cluster.ts"
 import { tooLarge } from "../codecs.ts"
 import { type Fields, fits, isObject, isScalar, mayAccept, mayFit } from "./fits.ts"
@@ -45,7 +45,7 @@ const isBoxed = (value: object): boolean =>
 const isOrdinary = (value: object): boolean =>
   value.constructor === Object ||
   Array.isArray(value) ||
-  (lossOf(value, false) === undefined && !isBoxed(value) && isRawJSON?.(value) !== true)
+  (AppValues.lossOf(value, false) === undefined && !isBoxed(value) && isRawJSON?.(value) !== true)
 
 /** The copy for one member of a union. */
 interface Candidate {
@@ -104,7 +104,7 @@ export class ListedCopy {
     if (isScalar(given)) return given
     const { toJSON } = given as { readonly toJSON?: unknown }
     const hasToJson = typeof toJSON === "function"
-    if (hasToJson && lossOf(given, true) !== undefined) return this.#leave(given)
+    if (hasToJson && AppValues.lossOf(given, true) !== undefined) return this.#leave(given)
     const value: unknown = hasToJson ? Reflect.apply(toJSON, given, [String(key)]) : given
     if (!isObject(value)) return hasToJson ? this.visit(value, shape, key, depth) : this.#leave(given)
     if (!isOrdinary(value)) return this.#leave(given)

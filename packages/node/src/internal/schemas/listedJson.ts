@@ -1,5 +1,5 @@
 /** Writes an answer with only the fields that its schema lists. `shape.ts` explains the mechanism. */
-import { muteStreams, textOf, tooDeep } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type { StandardSchema } from "../../Cluster.ts"
 import { type Decoded, isTooLarge, payloadOf, validate } from "../codecs.ts"
 import { countFields, expectKept } from "./freeForm.ts"
@@ -40,7 +40,7 @@ const refusalOf = (error: unknown): unknown => {
   if (isTooLarge(error)) return error
   if (error instanceof Unlisted)
     return new Error(`cannot tell which fields its schema allows, because ${error.message}`)
-  return new Error(tooDeep(error) ?? textOf(error))
+  return new Error(AppValues.tooDeep(error) ?? AppValues.textOf(error))
 }
 
 /** An answer that is being written. */
@@ -65,7 +65,7 @@ const write = (writing: Writing, round: number, mayGuess: boolean): string | Pro
   try {
     copy = listed.visit(answer, shapeOf(schema), "", 0)
   } catch (error) {
-    muteStreams(answer)
+    AppValues.muteStreams(answer)
     throw refusalOf(error)
   }
   if (verdicts.pending.length > 0) {

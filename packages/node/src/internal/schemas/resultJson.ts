@@ -4,7 +4,7 @@
  * A transformation may return more than JSON can hold. Its input can't be sent instead, because that may contain a field which the
  * transformation removes. So we convert the types that have an obvious form in JSON, and fail for the others.
  */
-import { lossOf, peek, textOf, tooDeep } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import { isTooLarge, payloadOf } from "../codecs.ts"
 
 function convert(this: object, key: string, part: unknown): unknown {
@@ -15,7 +15,7 @@ function convert(this: object, key: string, part: unknown): unknown {
     return part.keys().every((name) => typeof name === "string") ? Object.fromEntries(part) : [...part]
   // `part` is already the result of a `toJSON`.
   const given: unknown = Reflect.get(this, key)
-  const loss = (typeof peek(given, "toJSON") === "function" ? lossOf(given, true) : undefined) ?? lossOf(part, false)
+  const loss = (typeof AppValues.peek(given, "toJSON") === "function" ? AppValues.lossOf(given, true) : undefined) ?? AppValues.lossOf(part, false)
   if (loss !== undefined) throw new Error(`JSON ${loss}`)
   return part
 }
@@ -29,7 +29,7 @@ export const resultJson = (result: unknown, limit: number): string => {
   try {
     return JSON.stringify(result, convert) ?? ""
   } catch (error) {
-    const why = tooDeep(error) ?? textOf(peek(error, "message"))
+    const why = AppValues.tooDeep(error) ?? AppValues.textOf(AppValues.peek(error, "message"))
     throw new Error(`the result of its schema can't be sent: ${why}; call it with its procedure instead of its name`, {
       cause: error
     })

@@ -1,5 +1,5 @@
 /** Chooses the reader for a schema's library. `shape.ts` explains the mechanism. */
-import { peek, textOf } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type * as SchemaAST from "effect/SchemaAST"
 import type { StandardSchema } from "../../Cluster.ts"
 import { GcError } from "../../GcError.ts"
@@ -26,7 +26,7 @@ const read = (schema: StandardSchema<unknown>): Shape => {
   if (vendor === "yup" && "resolve" in schema) return readYup(schema as unknown as Yup)
   if (vendor === "joi" && "$_terms" in schema) return readJoi(schema as Joi)
   // The trees of Effect 3 have other types, and no `encoding`.
-  const ast = vendor === "effect" ? peek(schema, "ast") : undefined
+  const ast = vendor === "effect" ? AppValues.peek(schema, "ast") : undefined
   if (ast !== undefined && "encoding" in Object(ast)) return readEffect(ast as SchemaAST.AST)
   if (jsonSchema !== undefined) return readJsonSchema(jsonSchema.input({ target: "draft-2020-12" }))
   throw new Unlisted(
@@ -44,7 +44,7 @@ export const expectListed = (schema: StandardSchema<unknown> | undefined, what: 
   try {
     if (schema !== undefined) within(shapeOf(schema))
   } catch (error) {
-    const why = error instanceof Unlisted ? error.message : `describing it threw ${textOf(error)}`
+    const why = error instanceof Unlisted ? error.message : `describing it threw ${AppValues.textOf(error)}`
     throw new GcError("OptionInvalid", `cannot tell which fields ${what} allows the server to send, because ${why}`)
   }
 }

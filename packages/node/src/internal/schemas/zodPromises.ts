@@ -6,7 +6,7 @@
  * a second refinement once the first has rejected. We therefore mark those promises as handled where they arise. Whoever awaits one
  * still gets its rejection.
  */
-import { attempt, peek } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 
 type Part = Record<string, unknown>
 
@@ -19,7 +19,7 @@ const ignore = (): void => {}
 
 /** Wraps a method that takes at most two arguments, and tells `onPromise` the second if the method returns a promise. */
 const guard = (holder: unknown, name: string, onPromise: (context: unknown) => void = ignore): void => {
-  const run = peek(holder, name)
+  const run = AppValues.peek(holder, name)
   if (typeof run !== "function") return
   const wrapper = (value: unknown, context: unknown): unknown => {
     const result: unknown = run.call(holder, value, context)
@@ -34,14 +34,14 @@ const guard = (holder: unknown, name: string, onPromise: (context: unknown) => v
 
 /** After a transformation, zod 4 would derive further promises before it gives up. */
 const stopIfSynchronous = (context: unknown): void => {
-  if (peek(context, "async") === false)
+  if (AppValues.peek(context, "async") === false)
     throw new Error("Encountered Promise during synchronous parse. Use .parseAsync() instead.")
 }
 
 /** Guards the functions of one schema or check, and returns what its definition contains. */
 const visit = (part: object): ReadonlyArray<unknown> => {
-  const internals = peek(part, "_zod") as Part | undefined
-  const definition = (internals?.["def"] ?? peek(part, "_def")) as Part | undefined
+  const internals = AppValues.peek(part, "_zod") as Part | undefined
+  const definition = (internals?.["def"] ?? AppValues.peek(part, "_def")) as Part | undefined
   if (definition === undefined) return Object.values(part)
   if (definition["check"] === "custom") guard(internals, "check")
   if (definition["transform"] !== undefined) guard(internals, "run", stopIfSynchronous)
@@ -60,7 +60,7 @@ export const guardZod = (schema: object): void => {
   for (const part of parts) {
     if (guarded.has(part) || parts.size > maxParts) continue
     guarded.add(part)
-    attempt(() => {
+    AppValues.attempt(() => {
       for (const inner of visit(part)) if (typeof inner === "object" && inner !== null) parts.add(inner)
     })
   }

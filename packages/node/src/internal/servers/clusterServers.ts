@@ -1,6 +1,6 @@
 import type { Service } from "@gc/core/Cluster"
 import { BackgroundWork } from "@gc/core/unstable/Node"
-import { peek } from "@gc/core/unstable/Safeguards"
+import * as AppValues from "@gc/core/unstable/AppValues"
 import * as Cause from "effect/Cause"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
@@ -46,7 +46,7 @@ export class ClusterServers {
   }
 
   waitUntil(promise: unknown): void {
-    if (typeof peek(promise, "then") !== "function") {
+    if (typeof AppValues.peek(promise, "then") !== "function") {
       const fix = typeof promise === "function" ? "; call the function, and pass its result" : ""
       throw new GcError(
         "OptionInvalid",

@@ -6,15 +6,7 @@
  * - HTTP/2 gets GOAWAY, and closes by itself after its streams.
  * - A WebSocket gets a close frame. Any other upgraded connection is ended like an idle one, but no earlier than the WebSockets.
  */
-import {
-  HttpResponses,
-  HttpUpgrades,
-  isEventStream,
-  isPolling,
-  linkSockets,
-  onAccepted,
-  type RequestStart
-} from "@gc/core/unstable/Machine"
+import * as HttpServers from "@gc/core/unstable/HttpServers"
 import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from "node:http"
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2"
 import type { AddressInfo, Socket } from "node:net"
@@ -57,9 +49,9 @@ export class ServerConnections {
   readonly #sessions = new Set<ServerHttp2Session>()
   /** The streams of HTTP/2 in progress, apart from those of an `EventSource`. */
   readonly #streams = new Set<ServerHttp2Stream>()
-  readonly #responses = new HttpResponses((start) => this.#onRequest(start))
-  readonly #upgrades = new HttpUpgrades((socket) => this.#onUpgrade(socket as Socket))
-  readonly #stopAccepting = onAccepted((server, socket) => this.#onAccepted(server as Server, socket as Socket))
+  readonly #responses = new HttpServers.HttpResponses((start) => this.#onRequest(start))
+  readonly #upgrades = new HttpServers.HttpUpgrades((socket) => this.#onUpgrade(socket as Socket))
+  readonly #stopAccepting = HttpServers.onAccepted((server, socket) => this.#onAccepted(server as Server, socket as Socket))
   #localPort: number | undefined
   #hasStoppedListening = false
   #closesUpgraded = false
@@ -81,7 +73,7 @@ export class ServerConnections {
 
   /** Whether the app has no connections left. A server that carries links of gc can't close until the node has left. */
   get isEmpty(): boolean {
-    if (this.#connections.size > 0) return this.#connections.keys().every((socket) => linkSockets.has(socket))
+    if (this.#connections.size > 0) return this.#connections.keys().every((socket) => HttpServers.linkSockets.has(socket))
     return this.#closing.size === 0 && this.#sessions.size === 0
   }
 
@@ -96,7 +88,7 @@ export class ServerConnections {
       const emit = server.emit.bind(server) as (event: string | symbol, ...values: Array<unknown>) => boolean
       server.emit = (event: string | symbol, ...values: Array<unknown>): boolean => {
         const [request, response] = values as [IncomingMessage, ServerResponse]
-        if (event !== "request" || this.#hasStoppedListening || isPolling(request)) return emit(event, ...values)
+        if (event !== "request" || this.#hasStoppedListening || HttpServers.isPolling(request)) return emit(event, ...values)
         response.writeHead(503).end()
         return true
       }
@@ -112,13 +104,13 @@ export class ServerConnections {
   /** Closes the WebSockets, now and from now on. */
   closeUpgraded(): void {
     this.#closesUpgraded = true
-    for (const [socket, { closer }] of this.#connections) if (!linkSockets.has(socket)) closer?.close()
+    for (const [socket, { closer }] of this.#connections) if (!HttpServers.linkSockets.has(socket)) closer?.close()
   }
 
   endQuiet(): void {
     const now = performance.now()
     for (const [socket, { closer, requests, usedAt }] of this.#connections) {
-      if (requests > 0 || now - usedAt < quietTime || socket.writableEnded || linkSockets.has(socket)) continue
+      if (requests > 0 || now - usedAt < quietTime || socket.writableEnded || HttpServers.linkSockets.has(socket)) continue
       if (closer !== undefined && (closer.isOpen || !this.#closesUpgraded)) continue
       // The app may still write to an upgraded connection, which mustn't crash it.
       socket.on("error", ignore).end()
@@ -127,9 +119,9 @@ export class ServerConnections {
 
   /** Destroys what is left, and stops following. Returns the number of requests that are lost. */
   cutOff(): number {
-    const remaining = [...this.#connections].filter(([socket]) => !linkSockets.has(socket))
+    const remaining = [...this.#connections].filter(([socket]) => !HttpServers.linkSockets.has(socket))
     const requests = remaining.flatMap(([, { response }]) => response?.req ?? [])
-    const lost = requests.filter((request) => !isEventStream(request)).length + this.#streams.size
+    const lost = requests.filter((request) => !HttpServers.isEventStream(request)).length + this.#streams.size
     for (const [socket] of remaining) socket.destroy()
     for (const session of this.#sessions) session.destroy()
     // A server of HTTP/2 lacks this method.
@@ -172,8 +164,8 @@ export class ServerConnections {
     return connection
   }
 
-  #onRequest(start: RequestStart): boolean {
-    const { response, server, socket } = start as RequestStart & {
+  #onRequest(start: HttpServers.RequestStart): boolean {
+    const { response, server, socket } = start as HttpServers.RequestStart & {
       readonly server: Server
       readonly socket: Socket
       readonly response: ServerResponse
@@ -193,7 +185,7 @@ export class ServerConnections {
     const closer = new WebSocketCloser(socket)
     this.#connectionOf(socket).closer = closer
     // By then, a link of gc has made itself known.
-    if (this.#closesUpgraded) queueMicrotask(() => void (linkSockets.has(socket) || closer.close()))
+    if (this.#closesUpgraded) queueMicrotask(() => void (HttpServers.linkSockets.has(socket) || closer.close()))
   }
 
   readonly #onSession = (session: ServerHttp2Session): void => {
@@ -207,7 +199,7 @@ export class ServerConnections {
     if (stream.session === undefined) return
     // The first session of a twin begins before that server is known.
     this.#onSession(stream.session as ServerHttp2Session)
-    if (!isEventStream({ headers, method: String(headers[":method"]) })) this.#streams.add(stream)
+    if (!HttpServers.isEventStream({ headers, method: String(headers[":method"]) })) this.#streams.add(stream)
     stream.once("close", () => this.#streams.delete(stream))
   }
 }

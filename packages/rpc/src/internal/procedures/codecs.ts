@@ -1,5 +1,5 @@
 /** Converts the values of an RPC from and to the JSON of procedures. */
-import { type Codec, codecOf } from "@gc/core/unstable/Calls"
+import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
 import * as Context from "effect/Context"
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcSchema from "effect/rpc/RpcSchema"
@@ -8,13 +8,13 @@ import { propsOf } from "../fields.ts"
 
 export interface Codecs {
   readonly isStream: boolean
-  readonly input: Codec
+  readonly input: ProcedureFormat.Codec
   /** The result, or one item of a stream. */
-  readonly output: Codec
+  readonly output: ProcedureFormat.Codec
   /** The errors of the RPC, of its stream and of its middleware. */
-  readonly error: Codec
+  readonly error: ProcedureFormat.Codec
   /** The RPC's own schema for defects, if it has one. */
-  readonly defect: Codec | undefined
+  readonly defect: ProcedureFormat.Codec | undefined
 }
 
 const byRpc = new WeakMap<Rpc.Any, Codecs>()
@@ -28,12 +28,12 @@ export const procedureCodecsOf = (rpc: Rpc.Any): Codecs => {
   const errors = [errorSchema, ...(stream ? [stream.error] : []), ...Array.from(middlewares, ({ error }) => error)]
   const codecs: Codecs = {
     isStream: stream !== undefined,
-    input: codecOf(payloadSchema, options),
-    output: codecOf(stream?.success ?? successSchema, options),
+    input: ProcedureFormat.codecOf(payloadSchema, options),
+    output: ProcedureFormat.codecOf(stream?.success ?? successSchema, options),
     // Errors are decoded without the RPC's parse options, which might reject the extra properties
     // that JavaScript errors always have.
-    error: codecOf(Schema.Union(errors)),
-    defect: defectSchema === Schema.Defect() ? undefined : codecOf(defectSchema, options)
+    error: ProcedureFormat.codecOf(Schema.Union(errors)),
+    defect: defectSchema === Schema.Defect() ? undefined : ProcedureFormat.codecOf(defectSchema, options)
   }
   byRpc.set(rpc, codecs)
   return codecs

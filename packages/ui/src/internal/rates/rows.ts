@@ -1,7 +1,7 @@
 /** The rows of nodes, calls, topics and caches. `unstable/Rates.ts` describes their units. */
 import type { Member } from "@gc/core/Member"
 import type { Activity, CacheCounts, CallCounts, TopicCounts } from "@gc/core/Observer"
-import { keysOfKind, type EntryKind, ownKeys } from "@gc/core/unstable/Node"
+import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 
 /** A number, or `undefined` if it isn't known. */
 type Figure = number | undefined
@@ -155,8 +155,8 @@ const ratio = (part: Figure, whole: Figure): Figure =>
 const byName = <Row extends { readonly name: string }>(rows: ReadonlyArray<Row> = []): ReadonlyMap<string, Row> =>
   new Map(rows.map((row) => [row.name, row]))
 
-const keysOf = ({ member }: Sample, ...kinds: ReadonlyArray<EntryKind>): ReadonlyArray<string> =>
-  kinds.flatMap((kind) => keysOfKind(member.metadata, kind))
+const keysOf = ({ member }: Sample, ...kinds: ReadonlyArray<OwnEntries.EntryKind>): ReadonlyArray<string> =>
+  kinds.flatMap((kind) => OwnEntries.keysOfKind(member.metadata, kind))
 
 const periodOf = ({ first, last }: Sample): Figure => first && last && last.at - first.at
 
@@ -183,7 +183,7 @@ const endedOf = ({ answered, cancelled, failed }: CallFigures): Figure => sum([a
 const callsOn = (sample: Sample): ReadonlyMap<string, CallOnNode> => {
   const before = byName(sample.first?.calls)
   const now = byName(sample.last?.calls)
-  const announced = new Set(keysOf(sample, ownKeys.procedure, ownKeys.group))
+  const announced = new Set(keysOf(sample, OwnEntries.ownKeys.procedure, OwnEntries.ownKeys.group))
   const rows = new Map<string, CallOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {
     const counts = now.get(name)
@@ -253,7 +253,7 @@ const cacheTopics = "gc.cache"
 const topicsOn = (sample: Sample): ReadonlyMap<string, TopicsOnNode> => {
   const before = byName(sample.first?.topics)
   const now = byName(sample.last?.topics)
-  const announced = keysOf(sample, ownKeys.topics).map((key) => key.slice(ownKeys.topics.key.length))
+  const announced = keysOf(sample, OwnEntries.ownKeys.topics).map((key) => key.slice(OwnEntries.ownKeys.topics.key.length))
   const rows = new Map<string, TopicsOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {
     if (name === cacheTopics) continue

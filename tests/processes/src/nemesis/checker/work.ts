@@ -1,5 +1,5 @@
 /** The job, each run of the schedule and each entity have one process, except where the pages say otherwise. */
-import { healthyAfter, quarantineAfter } from "@gc/core/unstable/Features"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { carts, type Id, runInterval } from "../history.ts"
 import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
@@ -49,12 +49,12 @@ export const job = (court: Court): Rule => {
   const mayBePaused = (): boolean => {
     const { processes } = court.world
     const deaths = [...unstopped.keys()].map((id) => processes.get(id)?.endedAt ?? now)
-    return deaths.length >= 2 && now - Math.max(...deaths) < 1.5 * quarantineAfter(deaths.length, false) + aftermath
+    return deaths.length >= 2 && now - Math.max(...deaths) < 1.5 * Quarantine.quarantineAfter(deaths.length, false) + aftermath
   }
   return {
     read: (line) => {
       now = line.at
-      if (line.is === "pulse" && now - (unstopped.get(line.by) ?? now) > healthyAfter + aftermath) {
+      if (line.is === "pulse" && now - (unstopped.get(line.by) ?? now) > Quarantine.healthyAfter + aftermath) {
         for (const id of unstopped.keys()) if (id !== line.by) unstopped.delete(id)
       }
       if (line.is !== "runs" || line.what !== "job") return
