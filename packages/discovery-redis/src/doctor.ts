@@ -23,6 +23,10 @@ export const unstableCompare = (options: Options): Effect.Effect<ReadonlyArray<F
     const parsed = new URL(Redacted.value(url))
     const { hostname, port } = parsed
     return [
-      Findings.ok("compare", "redis", `server ${hostname}:${port || 6379}, database ${databaseOf(parsed)}, prefix ${prefix}`)
+      Findings.ok(
+        "compare",
+        "redis",
+        `server ${hostname}:${port || 6379}, database ${databaseOf(parsed)}, prefix ${prefix}`
+      )
     ]
   })

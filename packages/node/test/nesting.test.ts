@@ -60,6 +60,8 @@ describe("a value that is nested too deeply", () => {
   })
 
   it("does not become the code of a remote error, which apps convert to a string", () => {
-    expect(ProcedureFormat.decodeError({ message: "no", code: nested(100_000) }, { node: "b", call: "x" })).not.toHaveProperty("code")
+    expect(
+      ProcedureFormat.decodeError({ message: "no", code: nested(100_000) }, { node: "b", call: "x" })
+    ).not.toHaveProperty("code")
   })
 })

@@ -133,7 +133,10 @@ describe("the error of a handler", () => {
     let sent: object = {}
     for (let depth = 0; depth < 20; depth++) [chain, sent] = [new Error("next", { cause: chain }), { cause: sent }]
     const { receive } = await start()
-    expect([depthOf(await receive(chain)), depthOf(ProcedureFormat.decodeError(sent, { node: "a", call: "x" }))]).toEqual([8, 8])
+    expect([
+      depthOf(await receive(chain)),
+      depthOf(ProcedureFormat.decodeError(sent, { node: "a", call: "x" }))
+    ]).toEqual([8, 8])
   })
 
   it("still arrives if maxMessageSize has no room for its stack", async () => {

@@ -172,13 +172,20 @@ export const certificates = (subject: TransportUnderTest): void => {
         ip: [],
         uri: ["gc:a,DNS:b.test"]
       })
-      assert.deepStrictEqual(Sockets.certificateNames(`URI:"a\\", DNS:b.test"`), { dns: [], ip: [], uri: [`a", DNS:b.test`] })
+      assert.deepStrictEqual(Sockets.certificateNames(`URI:"a\\", DNS:b.test"`), {
+        dns: [],
+        ip: [],
+        uri: [`a", DNS:b.test`]
+      })
     })
 
     it("are ignored if they are of other kinds or malformed", () => {
       const none = { dns: [], ip: [], uri: [] }
       assert.deepStrictEqual(Sockets.certificateNames(""), none)
-      assert.deepStrictEqual(Sockets.certificateNames("email:a@b.test, Registered ID:1.2.3, othername:<unsupported>"), none)
+      assert.deepStrictEqual(
+        Sockets.certificateNames("email:a@b.test, Registered ID:1.2.3, othername:<unsupported>"),
+        none
+      )
       assert.deepStrictEqual(Sockets.certificateNames(`DNS:a.test, URI:"broken`), none)
       assert.deepStrictEqual(Sockets.certificateNames("DNS:a.test,DNS:b.test"), none)
     })

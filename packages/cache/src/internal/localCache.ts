@@ -73,7 +73,9 @@ export class LocalCache<A, E, R> {
       const entry = this.#isTrusted(wall) ? this.#values.get(key) : undefined
       if (entry === undefined || wall >= entry.expiresAt || this.#dropIfAffected(key, entry)) return this.#miss(key)
       this.#parts.counts.hits++
-      return Exit.succeed(AppValues.sizeOfCopy(entry.value) < minTimedSize ? AppValues.copyOf(entry.value) : this.#timedCopy(entry))
+      return Exit.succeed(
+        AppValues.sizeOfCopy(entry.value) < minTimedSize ? AppValues.copyOf(entry.value) : this.#timedCopy(entry)
+      )
     })
   }
 

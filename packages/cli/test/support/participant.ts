@@ -31,7 +31,12 @@ const program = Effect.gen(function* () {
   }
   const cluster = yield* Cluster.Cluster
   const { members } = cluster
-  yield* Quarantine.reportQuarantine(cluster, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
+  yield* Quarantine.reportQuarantine(cluster, {
+    kind: "singleton",
+    name: "mailer",
+    deaths: 5,
+    until: Date.now() + 600_000
+  })
   yield* Effect.repeat(members, {
     until: (all) => all.filter(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")).length === 1,
     schedule: Schedule.spaced(20)

@@ -14,7 +14,12 @@ const program = Effect.gen(function* () {
   const cluster = yield* Cluster.Cluster
   for (const job of jobs) {
     if (job === "mailer")
-      yield* Quarantine.reportQuarantine(cluster, { kind: "singleton", name: job, deaths: 5, until: Date.now() + 600_000 })
+      yield* Quarantine.reportQuarantine(cluster, {
+        kind: "singleton",
+        name: job,
+        deaths: 5,
+        until: Date.now() + 600_000
+      })
     else
       yield* Effect.forkScoped(Leader.run(job, job === "backup" ? Effect.fail("denied") : Effect.never, { settle: 0 }))
   }

@@ -4,7 +4,23 @@
  *
  * @since 0.7.0
  */
-export { attempt, clip, copyOfError, ifSmall, isCheckable, isError, measure, muteStreams, Oversize, oversizeOf, peek, releaseStreams, spread, stackOf, textOf } from "../safeguards/internal/foreign.ts"
+export {
+  attempt,
+  clip,
+  copyOfError,
+  ifSmall,
+  isCheckable,
+  isError,
+  measure,
+  muteStreams,
+  Oversize,
+  oversizeOf,
+  peek,
+  releaseStreams,
+  spread,
+  stackOf,
+  textOf
+} from "../safeguards/internal/foreign.ts"
 export { JsonLoss, jsonWithin, lossOf } from "../safeguards/internal/jsonLoss.ts"
 export { tooDeep } from "../safeguards/internal/nesting.ts"
 export { copyOf, sizeOfCopy, type Snapshot, snapshotOf } from "../safeguards/internal/snapshots.ts"

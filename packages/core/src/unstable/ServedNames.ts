@@ -4,4 +4,11 @@
  *
  * @since 0.7.0
  */
-export { aProcedureName, groupPrefix, isProcedureName, notServedText, prefix, wrongPairing } from "../calls/internal/servedNames.ts"
+export {
+  aProcedureName,
+  groupPrefix,
+  isProcedureName,
+  notServedText,
+  prefix,
+  wrongPairing
+} from "../calls/internal/servedNames.ts"

@@ -91,7 +91,10 @@ export const openEngine = Effect.fnUntraced(function* (
     if (Array.isArray(line)) return holds.receive(call, line as Head, body.subarray(end + 1))
     if (typeof line === "number") clock.hear(line)
     call.outcome = "uncounted"
-    call.answer(ProcedureFormat.outcome.value, typeof line === "number" ? "" : JSON.stringify(holds.find(line as Lookup)))
+    call.answer(
+      ProcedureFormat.outcome.value,
+      typeof line === "number" ? "" : JSON.stringify(holds.find(line as Lookup))
+    )
   }
   const kept = holds.awaitKept((wait) => shutdown.waitFor(wait))
   yield* calls.serve(served, onRequest, { beforeLeaving: kept })

@@ -46,7 +46,8 @@ const sendExit = (
 ): Effect.Effect<void, unknown> => {
   const { codecs, maxMessageSize, name } = handling
   if (Exit.isSuccess(exit)) {
-    if (call.isStream && exit.value === undefined) return Effect.sync(() => call.answer(ProcedureFormat.outcome.value, ""))
+    if (call.isStream && exit.value === undefined)
+      return Effect.sync(() => call.answer(ProcedureFormat.outcome.value, ""))
     const answered = Effect.map((call.isStream ? codecs.yields : codecs.output).encode(exit.value), (json) =>
       call.answer(ProcedureFormat.outcome.value, ProcedureFormat.writeWithin(json, maxMessageSize))
     )
@@ -55,10 +56,13 @@ const sendExit = (
   // A handler can throw anything, including values that are too large or impossible to encode.
   AppValues.muteStreams(exit.cause.reasons)
   const cause = Cause.hasDies(exit.cause) ? tamed(exit.cause, maxMessageSize) : exit.cause
-  const sent = Effect.map(ProcedureFormat.describeFailure({ error: codecs.error, defect: undefined }, cause), (error) => {
-    if (!Cause.hasFails(exit.cause)) call.outcome = "failed"
-    ProcedureFormat.answerError(call, error, handling.maxMessageSize)
-  })
+  const sent = Effect.map(
+    ProcedureFormat.describeFailure({ error: codecs.error, defect: undefined }, cause),
+    (error) => {
+      if (!Cause.hasFails(exit.cause)) call.outcome = "failed"
+      ProcedureFormat.answerError(call, error, handling.maxMessageSize)
+    }
+  )
   if (!Cause.hasDies(exit.cause)) return sent
   return Effect.andThen(logCause(`a handler of ${name} failed`, exit.cause), sent)
 }

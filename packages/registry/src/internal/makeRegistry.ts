@@ -100,7 +100,12 @@ export const makeRegistry = Effect.fnUntraced(function* (
     return fail(key, { code: "unreadable", node, mayHaveRun: true, detail })
   }
 
-  const decodeWith = (codec: ProcedureFormat.Codec, key: string, node: string, json: unknown): Effect.Effect<unknown, RegistryError> =>
+  const decodeWith = (
+    codec: ProcedureFormat.Codec,
+    key: string,
+    node: string,
+    json: unknown
+  ): Effect.Effect<unknown, RegistryError> =>
     Effect.catchCause(codec.decode(json), (cause) =>
       unreadable(key, node, `it does not match the schema: ${ProcedureFormat.reasonOf(cause)}`)
     )

@@ -54,7 +54,9 @@ export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number
 export const explained = (error: unknown): unknown => {
   // The constructor of a schema wraps the overflow of the stack.
   const cause = AppValues.peek(error, "cause")
-  const detail = AppValues.JsonLoss.is(error) ? error.message : AppValues.tooDeep(Cause.isCause(cause) ? Cause.squash(cause) : error)
+  const detail = AppValues.JsonLoss.is(error)
+    ? error.message
+    : AppValues.tooDeep(Cause.isCause(cause) ? Cause.squash(cause) : error)
   return detail === undefined ? error : new EncodeFailed({ detail })
 }
 

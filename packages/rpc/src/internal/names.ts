@@ -12,7 +12,9 @@ const syntax = /^[A-Za-z0-9_.-]{1,60}$/
 
 const invalid = (what: string, name: string, expected: string): Effect.Effect<never, ChannelError> => {
   const detail = `${what} is ${typeof name === "string" ? quoted(name) : `of type ${typeof name}`}: expected ${expected}`
-  return Effect.fail(new ChannelError({ channel: AppValues.textOf(name), node: "", reason: new ChannelUnavailable({ detail }) }))
+  return Effect.fail(
+    new ChannelError({ channel: AppValues.textOf(name), node: "", reason: new ChannelUnavailable({ detail }) })
+  )
 }
 
 /** Returns the key of a group in the metadata of its servers. */
@@ -23,7 +25,9 @@ export const groupKeyOf = (served: string): Effect.Effect<string, ChannelError> 
 
 /** Returns the key of a procedure in the metadata of its servers. */
 export const procedureKeyOf = (tag: string): Effect.Effect<string, ChannelError> =>
-  ServedNames.isProcedureName(tag) ? Effect.succeed(ServedNames.prefix + tag) : invalid("the tag of a procedure", tag, ServedNames.aProcedureName)
+  ServedNames.isProcedureName(tag)
+    ? Effect.succeed(ServedNames.prefix + tag)
+    : invalid("the tag of a procedure", tag, ServedNames.aProcedureName)
 
 /** Strips the prefix from the metadata key of a group or a procedure, and returns its name. */
 export const servedOf = (key: string): string => key.slice(key.indexOf(".") + 1)

@@ -30,7 +30,9 @@ const networkOptions = Field.struct({
   onEvent: OptionChecks.optional<Options["onEvent"]>("Is called for every event.", "a function", Predicate.isFunction)
 })
 
-const transportOptions = Field.struct({ port: OptionChecks.optional<number>("The port to listen on.", "a port", isNumeric) })
+const transportOptions = Field.struct({
+  port: OptionChecks.optional<number>("The port to listen on.", "a port", isNumeric)
+})
 
 /**
  * Returns the directions that a route covers: one for `{ from, to }`, and both for a pair of hosts.

@@ -6,7 +6,11 @@ import * as Predicate from "effect/Predicate"
 /** The options of `fromCluster`. Any token is accepted, because `tokenOf` replaces a weak one and warns. */
 export const accessOptions = Field.struct({
   token: OptionChecks.optional<string>("The secret that visitors need.", "a string", () => true),
-  hosts: OptionChecks.optional<ReadonlyArray<string>>("Further names of the page's host.", "a list of host names", Array.isArray)
+  hosts: OptionChecks.optional<ReadonlyArray<string>>(
+    "Further names of the page's host.",
+    "a list of host names",
+    Array.isArray
+  )
 })
 
 /** The options of `make`. */

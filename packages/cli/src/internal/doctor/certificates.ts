@@ -52,7 +52,9 @@ const endsSoon = (path: string, what: string, certificate: X509Certificate, now:
 
 const keyFits = ({ certFile, key, keyFile }: Material, leaf: X509Certificate): Finding | undefined => {
   try {
-    return leaf.checkPrivateKey(createPrivateKey(key)) ? undefined : Findings.failed("tls", keyFile, "key_mismatch", certFile)
+    return leaf.checkPrivateKey(createPrivateKey(key))
+      ? undefined
+      : Findings.failed("tls", keyFile, "key_mismatch", certFile)
   } catch {
     return Findings.failed("tls", keyFile, "key_unreadable")
   }
@@ -70,7 +72,12 @@ const checkCertifiedName = ({ certFile, node }: Material, leaf: X509Certificate)
   if (matches) return undefined
   const seen = alternatives === "" ? "no names (subjectAltName)" : alternatives
   const wanted = isIP(host) === 0 ? `DNS:${host}` : `IP:${host}`
-  return Findings.failed("tls", certFile, "certificate_name", `it contains ${seen}, but needs ${wanted} or URI:gc:${node}`)
+  return Findings.failed(
+    "tls",
+    certFile,
+    "certificate_name",
+    `it contains ${seen}, but needs ${wanted} or URI:gc:${node}`
+  )
 }
 
 /** Checks the certificate of this node as other nodes will, and its key. */

@@ -219,7 +219,8 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
   }
   const which = last?.reason === "hangs" ? "does not respond, and may be paused" : "is not a node in this cluster"
   if (found === undefined) return only(Findings.failed("listen", where, "port_taken", `the process ${which}`))
-  if (node !== undefined && found.name !== node) return only(Findings.failed("listen", where, "port_taken_by_node", found.name))
+  if (node !== undefined && found.name !== node)
+    return only(Findings.failed("listen", where, "port_taken_by_node", found.name))
   const here = Findings.ok("listen", where, `${found.name} is already listening here`)
   const advertised = yield* Effect.forEach(found.addresses, (each) =>
     Effect.gen(function* () {
@@ -250,7 +251,11 @@ const moved = (found: Found): Found => ({
   ...found,
   findings: found.findings.map((each) =>
     each.reason === "port_taken" || each.reason === "port_taken_by_node" || each.reason === "wrong_cookie"
-      ? Findings.ok("listen", each.about, `${each.detail}; this node will pick a free port, which its discovery announces`)
+      ? Findings.ok(
+          "listen",
+          each.about,
+          `${each.detail}; this node will pick a free port, which its discovery announces`
+        )
       : each
   )
 })

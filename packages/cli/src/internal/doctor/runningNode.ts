@@ -45,7 +45,8 @@ const warningsIn = (name: string, { contested, faults }: Activity): ReadonlyArra
   ...faults.flatMap(({ about, cause, count, detail }) => {
     const times = `${count} times in the last 10 minutes`
     if (cause === "keeps_restarting") return Findings.warning("running", about, cause, times)
-    if (cause === "link_keeps_breaking") return Findings.warning("running", [name, about].toSorted().join(" and "), cause, times)
+    if (cause === "link_keeps_breaking")
+      return Findings.warning("running", [name, about].toSorted().join(" and "), cause, times)
     const seen = detail === undefined ? `the log of ${name} has the error` : `${name} says: ${detail}`
     return cause === "source_failed" ? Findings.warning("running", about, cause, seen) : []
   })

@@ -67,7 +67,9 @@ const findingsOfWork = (members: ReadonlyArray<Member>, work: WorkReports): Read
       'if this machine should be able to reach those nodes, check that they respond, and their "advertise" option'
     return [...warnings, warn("", "work_unknown", detail, remedy)]
   }
-  return warnings.length > 0 ? warnings : [Findings.ok(step, "", "no job is failing, is quarantined or has lost its leader")]
+  return warnings.length > 0
+    ? warnings
+    : [Findings.ok(step, "", "no job is failing, is quarantined or has lost its leader")]
 }
 
 const membersOf = (observer: Observer, peer: Peer) =>
@@ -86,4 +88,6 @@ export const checkWork = (observer: Observer, peer: Peer): Effect.Effect<Readonl
     // A node lists itself first.
     const reached = new Map(members.slice(0, 1).map(({ name }) => [name, peer]))
     return findingsOfWork(members, yield* askAboutWork(observer, members, reached))
-  }).pipe(Effect.orElseSucceed(() => [Findings.skipped(step, "", "no node has listed its members, so their work is unknown")]))
+  }).pipe(
+    Effect.orElseSucceed(() => [Findings.skipped(step, "", "no node has listed its members, so their work is unknown")])
+  )

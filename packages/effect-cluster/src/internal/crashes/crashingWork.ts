@@ -143,7 +143,11 @@ export const crashingWork: Correction = (node) => {
     const attempt = Scope.forkUnsafe(scope)
     suspect.phase = "running"
     yield* Scope.addFinalizer(attempt, end)
-    const deaths = Quarantine.countAtStake(row.deaths, suspects.isVeteran(row), isReleased(row, yield* Clock.currentTimeMillis))
+    const deaths = Quarantine.countAtStake(
+      row.deaths,
+      suspects.isVeteran(row),
+      isReleased(row, yield* Clock.currentTimeMillis)
+    )
     yield* tolerate(saveRow(sql, { ...row, deaths, runner: self }), "start")
     const cancel = internals.shutdown.onStopping(() => {
       if (crashedAt() === undefined) internals.fork(tolerate(releaseRow(sql, row, self), "start"))
@@ -155,7 +159,10 @@ export const crashingWork: Correction = (node) => {
   /** Admits work that goes on after its start. */
   const admitLasting = Effect.fnUntraced(function* (suspect: Suspect, scope: Scope.Scope) {
     const clear = yield* admit(suspect, scope)
-    yield* Effect.forkIn(Effect.andThen(Effect.timeoutOption(suspect.cleared.await, Quarantine.healthyAfter), clear), scope)
+    yield* Effect.forkIn(
+      Effect.andThen(Effect.timeoutOption(suspect.cleared.await, Quarantine.healthyAfter), clear),
+      scope
+    )
   })
 
   /** Lets the answer to a claimed message clear its entity. */

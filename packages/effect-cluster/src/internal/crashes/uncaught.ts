@@ -14,7 +14,8 @@ export type CrashedAt = (isMove?: boolean) => number | undefined
 
 /** Whether a member has begun to stop, and not because of an uncaught error. */
 export const isToldToStop = ({ metadata }: Member): boolean =>
-  OwnEntries.ownValue(metadata, OwnEntries.ownKeys.stopping) !== undefined && OwnEntries.ownValue(metadata, OwnEntries.ownKeys.deaths) === undefined
+  OwnEntries.ownValue(metadata, OwnEntries.ownKeys.stopping) !== undefined &&
+  OwnEntries.ownValue(metadata, OwnEntries.ownKeys.deaths) === undefined
 
 /**
  * Watches for uncaught errors until the scope closes, by the same rules as the guard of jobs. A node that begins to stop after one

@@ -7,7 +7,8 @@ import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 
 /** Whether a member has announced that it is registered as a runner. */
-export const isAnnounced = ({ metadata }: Member): boolean => OwnEntries.ownValue(metadata, OwnEntries.ownKeys.runner) !== undefined
+export const isAnnounced = ({ metadata }: Member): boolean =>
+  OwnEntries.ownValue(metadata, OwnEntries.ownKeys.runner) !== undefined
 
 /** Announces a machine ID to all members, in one entry of this node's metadata. */
 export interface Announcement {

@@ -55,7 +55,13 @@ export class ClusterRegistries {
       const opening = Effect.provideService(openEngine(name, this.#background), Cluster, this.#cluster)
       const engine = await runner.run(Scope.provide(opening, scope))
       const timers = Context.get(runner.context, CallTimers)
-      const caller = { calls: engine.calls, timers, engine, registry: name, served: ServedNames.prefix + engine.fullName }
+      const caller = {
+        calls: engine.calls,
+        timers,
+        engine,
+        registry: name,
+        served: ServedNames.prefix + engine.fullName
+      }
       return new ClusterRegistry(caller, schemas, this.#onError)
     } catch (error) {
       forget()

@@ -15,7 +15,9 @@ function convert(this: object, key: string, part: unknown): unknown {
     return part.keys().every((name) => typeof name === "string") ? Object.fromEntries(part) : [...part]
   // `part` is already the result of a `toJSON`.
   const given: unknown = Reflect.get(this, key)
-  const loss = (typeof AppValues.peek(given, "toJSON") === "function" ? AppValues.lossOf(given, true) : undefined) ?? AppValues.lossOf(part, false)
+  const loss =
+    (typeof AppValues.peek(given, "toJSON") === "function" ? AppValues.lossOf(given, true) : undefined) ??
+    AppValues.lossOf(part, false)
   if (loss !== undefined) throw new Error(`JSON ${loss}`)
   return part
 }

@@ -51,7 +51,9 @@ export class ServerConnections {
   readonly #streams = new Set<ServerHttp2Stream>()
   readonly #responses = new HttpServers.HttpResponses((start) => this.#onRequest(start))
   readonly #upgrades = new HttpServers.HttpUpgrades((socket) => this.#onUpgrade(socket as Socket))
-  readonly #stopAccepting = HttpServers.onAccepted((server, socket) => this.#onAccepted(server as Server, socket as Socket))
+  readonly #stopAccepting = HttpServers.onAccepted((server, socket) =>
+    this.#onAccepted(server as Server, socket as Socket)
+  )
   #localPort: number | undefined
   #hasStoppedListening = false
   #closesUpgraded = false
@@ -73,7 +75,8 @@ export class ServerConnections {
 
   /** Whether the app has no connections left. A server that carries links of gc can't close until the node has left. */
   get isEmpty(): boolean {
-    if (this.#connections.size > 0) return this.#connections.keys().every((socket) => HttpServers.linkSockets.has(socket))
+    if (this.#connections.size > 0)
+      return this.#connections.keys().every((socket) => HttpServers.linkSockets.has(socket))
     return this.#closing.size === 0 && this.#sessions.size === 0
   }
 
@@ -88,7 +91,8 @@ export class ServerConnections {
       const emit = server.emit.bind(server) as (event: string | symbol, ...values: Array<unknown>) => boolean
       server.emit = (event: string | symbol, ...values: Array<unknown>): boolean => {
         const [request, response] = values as [IncomingMessage, ServerResponse]
-        if (event !== "request" || this.#hasStoppedListening || HttpServers.isPolling(request)) return emit(event, ...values)
+        if (event !== "request" || this.#hasStoppedListening || HttpServers.isPolling(request))
+          return emit(event, ...values)
         response.writeHead(503).end()
         return true
       }
@@ -110,7 +114,8 @@ export class ServerConnections {
   endQuiet(): void {
     const now = performance.now()
     for (const [socket, { closer, requests, usedAt }] of this.#connections) {
-      if (requests > 0 || now - usedAt < quietTime || socket.writableEnded || HttpServers.linkSockets.has(socket)) continue
+      if (requests > 0 || now - usedAt < quietTime || socket.writableEnded || HttpServers.linkSockets.has(socket))
+        continue
       if (closer !== undefined && (closer.isOpen || !this.#closesUpgraded)) continue
       // The app may still write to an upgraded connection, which mustn't crash it.
       socket.on("error", ignore).end()

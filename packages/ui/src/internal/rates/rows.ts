@@ -253,7 +253,9 @@ const cacheTopics = "gc.cache"
 const topicsOn = (sample: Sample): ReadonlyMap<string, TopicsOnNode> => {
   const before = byName(sample.first?.topics)
   const now = byName(sample.last?.topics)
-  const announced = keysOf(sample, OwnEntries.ownKeys.topics).map((key) => key.slice(OwnEntries.ownKeys.topics.key.length))
+  const announced = keysOf(sample, OwnEntries.ownKeys.topics).map((key) =>
+    key.slice(OwnEntries.ownKeys.topics.key.length)
+  )
   const rows = new Map<string, TopicsOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {
     if (name === cacheTopics) continue

@@ -49,7 +49,10 @@ export const job = (court: Court): Rule => {
   const mayBePaused = (): boolean => {
     const { processes } = court.world
     const deaths = [...unstopped.keys()].map((id) => processes.get(id)?.endedAt ?? now)
-    return deaths.length >= 2 && now - Math.max(...deaths) < 1.5 * Quarantine.quarantineAfter(deaths.length, false) + aftermath
+    return (
+      deaths.length >= 2 &&
+      now - Math.max(...deaths) < 1.5 * Quarantine.quarantineAfter(deaths.length, false) + aftermath
+    )
   }
   return {
     read: (line) => {
