@@ -7,7 +7,7 @@ import { root } from "../shared/bootstrap.mjs"
 import { packages, sourceFiles } from "../shared/sources.mjs"
 
 /** Today's numbers. In `imported`, a namespace counts once. In `used`, each member that is used counts in its place. */
-const limits = { imported: 94, used: 234 }
+const limits = { imported: 93, used: 230 }
 
 const prefix = "@gc/core/unstable/"
 

@@ -42,8 +42,8 @@
  */
 import type { ChannelError } from "@gc/core/ChannelError"
 import type { Cluster, OptionInvalid } from "@gc/core/Cluster"
-import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import { serviceClass } from "@gc/core/unstable/Node"
+import * as OptionChecks from "@gc/core/unstable/OptionChecks"
 import type * as Context from "effect/Context"
 import type * as Duration from "effect/Duration"
 import type * as Effect from "effect/Effect"

@@ -14,7 +14,6 @@ export {
   measure,
   muteStreams,
   Oversize,
-  oversizeOf,
   peek,
   releaseStreams,
   spread,

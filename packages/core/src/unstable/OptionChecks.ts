@@ -7,4 +7,4 @@
 export { expectOptions } from "../cluster/internal/options/optionInvalid.ts"
 export { expectKnown, expectUnwrapped } from "../errors/internal/knownOptions.ts"
 export { anyDuration, optional } from "../options/internal/codeFields.ts"
-export { ignored, nearest, unknown } from "../options/internal/optionKeys.ts"
+export { ignored, nearest } from "../options/internal/optionKeys.ts"

@@ -2,8 +2,8 @@
  * Carries invalidations between nodes. Each is a message on the topic `keys`: a JSON array of strings, or `null` for all
  * keys. A gap also stands for all keys, which is why messages that arrive at most once are enough.
  */
-import type { Payload, TopicEngine } from "@gc/core/unstable/Features"
 import * as AppValues from "@gc/core/unstable/AppValues"
+import type { Payload, TopicEngine } from "@gc/core/unstable/Features"
 import { withoutContext } from "@gc/core/unstable/Safeguards"
 
 const topic = "keys"

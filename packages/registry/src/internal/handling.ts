@@ -1,7 +1,7 @@
 /** Runs the handler of an Effect app for the calls to one hold. */
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type { Served } from "@gc/core/unstable/Calls"
 import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
-import * as AppValues from "@gc/core/unstable/AppValues"
 import { logCause, logSafely, tamed, withoutContext } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
@@ -69,12 +69,9 @@ const sendExit = (
 
 const answer = (handling: Handling, { call, id }: Arrival, input: Exit.Exit<unknown, Schema.SchemaError>) => {
   if (Exit.isFailure(input)) {
-    const rejected = Effect.sync(() => {
-      const error = ProcedureFormat.describeInput(handling.name, input.cause)
-      call.mismatch = error.message
-      call.outcome = "failed"
-      ProcedureFormat.answerError(call, error, handling.maxMessageSize)
-    })
+    const rejected = Effect.sync(() =>
+      ProcedureFormat.rejectInput(call, handling.name, input.cause, handling.maxMessageSize)
+    )
     if (!Cause.hasDies(input.cause) || AppValues.tooDeep(Cause.squash(input.cause)) !== undefined) return rejected
     return Effect.andThen(logCause(`the input schema of ${handling.name} failed`, input.cause), rejected)
   }

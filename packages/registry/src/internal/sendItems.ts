@@ -1,7 +1,7 @@
 /** Sends the stream that the handler of an Effect app has returned. */
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type { Served } from "@gc/core/unstable/Calls"
 import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
-import * as AppValues from "@gc/core/unstable/AppValues"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 

@@ -1,7 +1,7 @@
 import { ChannelError, ChannelUnavailable } from "@gc/core/ChannelError"
-import * as ServedNames from "@gc/core/unstable/ServedNames"
 import * as AppValues from "@gc/core/unstable/AppValues"
 import { quoted } from "@gc/core/unstable/Safeguards"
+import * as ServedNames from "@gc/core/unstable/ServedNames"
 import * as Effect from "effect/Effect"
 
 /**

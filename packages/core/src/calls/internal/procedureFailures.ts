@@ -86,7 +86,7 @@ export const describeFailure = (
   })
 
 /** Describes an input that the schema has rejected, in the same way as `@gc/node`. */
-export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError>): WireError => {
+const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError>): WireError => {
   const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
   const found = Option.map(Cause.findErrorOption(cause), ({ issue }) => issuesOf(issue).issues)
   const { code, issues, message, name } = inputInvalid(tag, reasonOf(cause), Option.getOrUndefined(found))
@@ -94,7 +94,7 @@ export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError
 }
 
 /** Writes an error. If JSON can't carry it in `maxBytes`, the caller gets only its name, its code and the start of its message. */
-const writeError = (error: WireError, maxBytes: number): string => {
+export const writeError = (error: WireError, maxBytes: number): string => {
   const { code, name } = error
   let { message } = error
   try {
@@ -109,6 +109,19 @@ const writeError = (error: WireError, maxBytes: number): string => {
 /** Answers a call with an error, in a frame of at most `maxMessageSize` bytes. */
 export const answerError = (call: Served, error: WireError, maxMessageSize: number): void =>
   call.answer(outcome.error, writeError(error, maxMessageSize - answerOverhead))
+
+/** Answers a call whose input the schema of the procedure `tag` has rejected. */
+export const rejectInput = (
+  call: Served,
+  tag: string,
+  cause: Cause.Cause<Schema.SchemaError>,
+  maxMessageSize: number
+): void => {
+  const error = describeInput(tag, cause)
+  call.mismatch = error.message
+  call.outcome = "failed"
+  answerError(call, error, maxMessageSize)
+}
 
 /** Returns the values that a declared error may be decoded from, starting with the most exact. */
 const candidatesOf = (json: unknown): ReadonlyArray<unknown> => {

@@ -14,8 +14,8 @@
  * The mistake may also lie in the execution's own data, which no deploy repairs. A cancellation therefore ends the hold, provided that the
  * run has passed all earlier steps, and so knows their compensations.
  */
-import { monotonicMillis } from "@gc/core/unstable/Machine"
 import * as AppValues from "@gc/core/unstable/AppValues"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { oneLine } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import { MalformedMessage } from "effect/cluster/ClusterError"

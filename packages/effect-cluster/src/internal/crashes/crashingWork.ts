@@ -17,8 +17,8 @@
  *
  * An ordinary call has a caller who can be told, so `lostCalls.ts` ends it instead.
  */
-import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { monotonicMillis } from "@gc/core/unstable/Machine"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import { EntityId } from "effect/cluster/EntityId"
 import * as ShardId from "effect/cluster/ShardId"
 import * as Clock from "effect/Clock"

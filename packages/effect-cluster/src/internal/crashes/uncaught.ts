@@ -1,8 +1,8 @@
 /** Tells a process that stops after an uncaught error from one that a deploy stops, on that node and on the others. */
 import { Cluster } from "@gc/core/Cluster"
 import type { Member } from "@gc/core/Member"
-import * as Quarantine from "@gc/core/unstable/Quarantine"
 import * as OwnEntries from "@gc/core/unstable/OwnEntries"
+import * as Quarantine from "@gc/core/unstable/Quarantine"
 import * as Effect from "effect/Effect"
 import * as Scope from "effect/Scope"
 

@@ -1,6 +1,6 @@
 /** Handles what the app's functions return and throw. */
-import { soon } from "@gc/core/unstable/Features"
 import * as AppValues from "@gc/core/unstable/AppValues"
+import { soon } from "@gc/core/unstable/Features"
 
 export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function"

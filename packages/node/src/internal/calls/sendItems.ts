@@ -1,6 +1,6 @@
+import * as AppValues from "@gc/core/unstable/AppValues"
 import type { Served } from "@gc/core/unstable/Calls"
 import * as ProcedureFormat from "@gc/core/unstable/ProcedureFormat"
-import * as AppValues from "@gc/core/unstable/AppValues"
 
 /**
  * A uniform reader for the stream or iterable that a handler has returned. `close` ends it even

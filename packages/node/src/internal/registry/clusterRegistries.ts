@@ -1,6 +1,6 @@
 import { Cluster, type Service } from "@gc/core/Cluster"
-import * as ServedNames from "@gc/core/unstable/ServedNames"
 import type { BackgroundWork } from "@gc/core/unstable/Node"
+import * as ServedNames from "@gc/core/unstable/ServedNames"
 import { openEngine } from "@gc/registry/unstable/Engine"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"

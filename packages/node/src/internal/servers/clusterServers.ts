@@ -1,6 +1,6 @@
 import type { Service } from "@gc/core/Cluster"
-import { BackgroundWork } from "@gc/core/unstable/Node"
 import * as AppValues from "@gc/core/unstable/AppValues"
+import { BackgroundWork } from "@gc/core/unstable/Node"
 import * as Cause from "effect/Cause"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"

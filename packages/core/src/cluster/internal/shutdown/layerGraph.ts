@@ -13,7 +13,3 @@ export const everything: LayerGraph = {}
 
 /** Returns the graph of the layer whose finalizer a fiber is running. */
 export const graphOf = (fiber: AnyFiber): LayerGraph => Context.getOrUndefined(fiber.context, Layer.CurrentMemoMap)
-
-/** Gives what runs in a context a graph of its own. */
-export const withOwnGraph = (context: Context.Context<never>): Context.Context<never> =>
-  Context.add(context, Layer.CurrentMemoMap, Layer.CurrentMemoMap.forkOrCreate(context))

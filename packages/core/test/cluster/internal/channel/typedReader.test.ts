@@ -9,6 +9,8 @@ import * as Stream from "effect/Stream"
 import { Breaks } from "../../../../src/safeguards/internal/breaks.ts"
 import { quietMailboxes } from "./quietMailboxes.ts"
 import { messageCodec } from "../../../../src/cluster/internal/channel/messageCodec.ts"
+import { skipReporter } from "../../../../src/cluster/internal/channel/skippedMessages.ts"
+import type { FeatureNode } from "../../../../src/cluster/internal/extension/privateParts.ts"
 import { typedMessages } from "../../../../src/cluster/internal/channel/typedReader.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
 
@@ -59,7 +61,12 @@ const opened = (schema: AnySchema) => {
     decoded++
     return codec.decode(bytes)
   }
-  const messages = typedMessages({ mailbox, breaks: new Breaks(() => 0, Infinity) }, decode, () => Effect.void)
+  const node = {
+    self: { cluster: "shop", name: "b@host" },
+    tools: { countDiscarded: () => {} }
+  } as unknown as FeatureNode
+  const reportSkipped = Effect.runSync(skipReporter(node, "typed"))
+  const messages = typedMessages({ mailbox, breaks: new Breaks(() => 0, Infinity) }, decode, reportSkipped)
   const take = (count: number) =>
     Effect.map(Stream.runCollect(Stream.take(messages, count)), (all) => all.map(({ message }) => message))
   return { credit, deliver, mailboxes, messages, take, decoded: () => decoded }
