@@ -31,16 +31,13 @@ import type { NodeName } from "../../nodes/NodeName.ts"
 import type { Call } from "../protocol/call.ts"
 import type { Body } from "../protocol/frames.ts"
 
-export type { Served } from "./served.ts"
-export { Call, type Failure, maxCalls, mayHaveRun } from "../protocol/call.ts"
-
 /**
  * A function that is called whenever a member, or the names that it serves, change. `isGone` is `true` if the member is down or has left.
  */
 export type Listener = (node: string, isGone: boolean) => void
 
 /** A handle for a name that this node is serving. */
-export interface Serving {
+interface Serving {
   /**
    * Stops serving the name. New calls are refused, and calls in progress get up to `drainTimeout` to finish before
    * they are stopped. The same happens when the scope closes or the node leaves.
