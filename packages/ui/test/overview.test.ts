@@ -453,6 +453,20 @@ describe("a node that was gone before the server began to watch", () => {
     assert.deepStrictEqual([Object.keys(absent), happened], [[], []])
   })
 
+  it.each([
+    ["returns if a script", 1_000, ["b@b", "c@c"]],
+    ["doesn't return if a node that has stayed", 40_000, ["c@c"]]
+  ])("%s seemed to replace it, and leaves", (_, stay, expected) => {
+    const overview = meshOf("a")
+    overview.onPeers("a@a", [former])
+    refuse(overview)
+    overview.onEvent("a@a", up("c", now), now)
+    assert.deepStrictEqual(Object.keys(overview.state(now).state.absent), [])
+    overview.onEvent("a@a", { _tag: "Left", member: member("c", now) }, now + stay)
+    overview.state(now + stay)
+    assert.sameMembers(Object.keys(overview.state(now + stay + 1).state.absent), expected)
+  })
+
   it("doesn't return once a new node has replaced it", () => {
     const overview = meshOf("a")
     overview.onPeers("a@a", [former])

@@ -30,6 +30,9 @@ const searchTime = 10_000
 /** Milliseconds for which a node that left is shown, unless a source lists it or no member remains. */
 const leftFor = 10_000
 
+/** A node that leaves within this many milliseconds hasn't taken the place of another. */
+const longestVisit = 30_000
+
 /** Milliseconds that a source has to notice that a node has left. Gossip, for example, lists it for another 30 seconds. */
 const noticeTime = 60_000
 
@@ -116,6 +119,8 @@ export class Overview {
    */
   readonly #earlier = new Map<string, Member>()
   readonly #gone = new Map<string, Gone>()
+  /** The crashed nodes that have just been dropped, because the cluster had its earlier size again. */
+  readonly #replaced = new Map<string, { readonly gone: Gone; readonly at: number }>()
   readonly #listed = new Map<string, ReadonlyArray<Peer.Peer>>()
   /**
    * The name of the node that answered at each dialled `host:port`, which may be an address that no node advertises.
@@ -634,6 +639,7 @@ export class Overview {
   #absent(found: ReadonlyMap<string, Member>, expires: Expires): State["absent"] {
     const sources = this.#sources()
     const absent: Record<string, Absent> = Object.create(null)
+    this.#undoReplacements(found)
     for (const [key, gone] of this.#gone) {
       const listedBy = sources.get(key) ?? []
       const member = this.#known.get(key)
@@ -645,8 +651,11 @@ export class Overview {
       // Until a member has been asked, an address that doesn't answer may belong to a node that was a member.
       const isUnclear = gone.was === "never" && this.#missedBy.size === 0 && !expires(gone.since + settleTime)
       if (found.has(key)) this.#gone.delete(key)
-      else if (isOver) this.#dropGone(key)
-      else if (!isUnclear) absent[key] = this.#absentOf(key, gone, listedBy, expires)
+      else if (isOver) {
+        if (gone.was === "down" && size >= (gone.among ?? Infinity))
+          this.#replaced.set(key, { gone, at: this.#at ?? 0 })
+        this.#dropGone(key)
+      } else if (!isUnclear) absent[key] = this.#absentOf(key, gone, listedBy, expires)
     }
     for (const [source, rejected] of this.#rejected) absent[`a node that ${source} hears`] = rejected
     this.#limitGone()
@@ -697,6 +706,18 @@ export class Overview {
       addresses,
       ...(nextTryAt !== undefined && { nextTryAt }),
       ...(version !== undefined && { version })
+    }
+  }
+
+  /** Shows a crashed node again if the node that seemed to replace it has soon left, as a script does. */
+  #undoReplacements(found: ReadonlyMap<string, Member>): void {
+    for (const [key, { at, gone }] of this.#replaced) {
+      const hasVisitorLeft = this.#gone.entries().some(([name, { since, was }]) => {
+        const startedAt = this.#known.get(name)?.generation ?? -Infinity
+        return was === "left" && startedAt > gone.since && since - startedAt < longestVisit
+      })
+      if (found.has(key) || this.#gone.has(key) || (this.#at ?? 0) - at > 2 * longestVisit) this.#replaced.delete(key)
+      else if (hasVisitorLeft && found.size < (gone.among ?? 0)) this.#gone.set(key, gone)
     }
   }
 

@@ -62,7 +62,8 @@ describe("a member that crashes, and that discovery does not list", () => {
         const asking = yield* Effect.forkScoped(observer.peers(Peer.fromAddress(addressOf("a"))))
         yield* TestClock.adjust("1 second")
         const { peers } = yield* Fiber.join(asking)
-        for (const { ended, state } of peers) assert.strictEqual(ended, state === "connected" ? undefined : "down")
+        for (const { ended, state } of peers.filter((peer) => peer.ended !== "left"))
+          assert.strictEqual(ended, state === "connected" ? undefined : "down")
         return peers.filter(({ state }) => state !== "connected").map(({ isReplaced, name }) => `${name} ${isReplaced}`)
       })
       for (const node of [b, c, d]) {
@@ -72,8 +73,14 @@ describe("a member that crashes, and that discovery does not list", () => {
       yield* world.network.restart("b")
       yield* join("b")
       assert.deepStrictEqual(yield* lost, ["d@d undefined", "c@c undefined"])
-      yield* join("e")
+      const e = yield* join("e")
       assert.deepStrictEqual(yield* lost, ["d@d true", "c@c undefined"])
+      // Scaling down later doesn't bring the crash back.
+      yield* Effect.forkScoped(e.stop)
+      assert.deepStrictEqual(
+        (yield* lost).filter((line) => !line.startsWith("e@e")),
+        ["d@d true", "c@c undefined"]
+      )
     })
   )
 })
