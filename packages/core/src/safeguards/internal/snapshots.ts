@@ -39,7 +39,10 @@ const kindOf = (value: object): "object" | "bare" | "array" | "date" | "instance
   if (prototype === Object.prototype) return "object"
   if (prototype === null) return "bare"
   if (prototype === Array.prototype && Array.isArray(value)) return "array"
-  return prototype === Date.prototype && types.isDate(value) ? "date" : "instance"
+  // A database driver may keep further digits in a property of its dates.
+  return prototype === Date.prototype && types.isDate(value) && Reflect.ownKeys(value).length === 0
+    ? "date"
+    : "instance"
 }
 
 /** How to copy one object, and what it contains. */

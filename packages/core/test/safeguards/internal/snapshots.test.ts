@@ -32,6 +32,11 @@ const generate = Effect.gen(function* () {
 })
 
 describe("a snapshot", () => {
+  it("keeps the properties of a date", () => {
+    const at = Object.defineProperty(new Date(7), "nanosecondsDelta", { value: 0.25 })
+    expect(copy({ at }).at).toHaveProperty("nanosecondsDelta", 0.25)
+  })
+
   it("gives copies of the same shape, which only share what is frozen at every depth", () => {
     for (let seed = 0; seed < 2_000; seed++) {
       const original = Effect.runSync(Random.withSeed(generate, seed))
