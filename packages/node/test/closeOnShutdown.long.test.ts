@@ -277,6 +277,35 @@ describe("closeOnShutdown", () => {
     expect(await callDuringStop(a, server, () => a.leave())).toBe("saved")
   })
 
+  it("keeps a hold that has no WebSocket for a running command, and for the listeners of one that closes", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const [rooms, devices] = [await a.registry<string, void>("rooms"), await a.registry<null, void>("devices")]
+    const heard: Array<string> = []
+    rooms.hold("lobby", (what) => void heard.push(what))
+    new WebSocketServer({ server }).on("connection", (socket) => {
+      const held = devices.hold("lock", () => sleep(200).then(() => rooms.call("lobby", "opened")))
+      socket.on("close", () => {
+        held.end()
+        a.waitUntil(rooms.call("lobby", "left"))
+      })
+    })
+    await once(new WebSocket(`ws://127.0.0.1:${await listen(server)}`), "open")
+    const command = devices.call("lock", null)
+    await sleep(50)
+    await Promise.all([command, a.leave()])
+    expect([heard, a.warnings]).toEqual([["opened", "left"], []])
+  })
+
+  it("accepts a wrapper that only has httpServer and close", async () => {
+    const [a, httpServer] = [await joinTest(settings("a")), http.createServer()]
+    let closed = 0
+    a.closeOnShutdown({ httpServer, close: () => void closed++ }, { drainDelay: 0 })
+    await listen(httpServer)
+    await a.leave()
+    expect([closed, httpServer.listening, a.warnings]).toEqual([1, false, []])
+  })
+
   it("has a counterpart in Readiness.around, which keeps those holds too", async () => {
     const cookie = Redacted.make(`hex:${"5a".repeat(32)}`)
     const node = Layer.provide(

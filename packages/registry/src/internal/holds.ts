@@ -32,6 +32,8 @@ export class Hold {
   /** A node has many holds with few callers each, and an array needs less memory than a map. */
   #started: ReadonlyArray<Started> = none
   #running: Set<Served> | undefined
+  /** The calls that are held back, in the order of their arrival. Each caller has a limited number. */
+  #waiting: Map<Served, () => void> | undefined
   /** It is set while the hold refuses new calls, and ends after those that are running. */
   #retiring: { readonly why: HoldEnd; readonly waiters: Array<() => void>; awaitsStreams: boolean } | undefined
 
@@ -51,6 +53,7 @@ export class Hold {
     if (this.endedBy !== undefined) return
     this.endedBy = why
     this.#onEnd(why)
+    this.#refuseWaiting()
     for (const call of this.#running ?? []) call.stop("stopped")
     for (const resume of this.#retiring?.waiters ?? []) resume()
   }
@@ -58,6 +61,7 @@ export class Hold {
   /** Refuses new calls and streams from now on, and ends the hold after the others. */
   close(): void {
     this.#retiring ??= { why: "released", waiters: [], awaitsStreams: true }
+    this.#refuseWaiting()
     this.#endIfRetired()
   }
 
@@ -66,12 +70,35 @@ export class Hold {
     this.#retiring ??= { why, waiters: [], awaitsStreams: false }
     this.#retiring.awaitsStreams = false
     const { waiters } = this.#retiring
+    this.#refuseWaiting()
     this.#endIfRetired()
     if (this.endedBy !== undefined) return Effect.void
     return Effect.callback((resume) => {
       if (this.endedBy === undefined) waiters.push(() => resume(Effect.void))
       else resume(Effect.void)
     })
+  }
+
+  /** The calls that are running, apart from streams. */
+  get commands(): ReadonlyArray<Served> {
+    return [...(this.#running ?? [])].filter(({ isStream }) => !isStream)
+  }
+
+  /** Keeps a call until `startWaiting` or the end of the hold. */
+  holdBack(call: Served, start: () => void): void {
+    if (!this.isAccepting) return refuse(call, refusal.ended)
+    const waiting = (this.#waiting ??= new Map()).set(call, start)
+    call.onEnded = () => void waiting.delete(call)
+  }
+
+  startWaiting(mustWait: MustWait): void {
+    for (const [call, start] of this.#waiting ?? [])
+      if (!mustWait(call.from) && this.#waiting?.delete(call) === true) start()
+  }
+
+  /** They haven't run, so their callers send them to the next holder. */
+  #refuseWaiting(): void {
+    for (const call of this.#waiting?.keys() ?? []) refuse(call, refusal.ended)
   }
 
   receive(
@@ -111,6 +138,7 @@ export class Hold {
 
 type Publications = OpenPresence<number>["publications"]
 type Written = Parameters<Publications["end"]>[0]
+type MustWait = (caller: string) => boolean
 type IsGone = (node: string) => boolean
 
 const refuse = (call: Served, why: number): void => {
@@ -127,6 +155,8 @@ export class Holds {
   /** The number of holds that a shutdown waits for. The latch is open while there are none. */
   #kept = 0
   readonly #noneKept = Latch.makeUnsafe(true)
+  /** Whose calls to the holds that aren't kept are held back. */
+  #mustWait: MustWait | undefined
   /** Which new holds are accepted. */
   #accepts: "all" | "kept" | "none" = "all"
 
@@ -193,15 +223,37 @@ export class Holds {
   receive(call: Served, head: Head, input: Uint8Array): void {
     const hold = this.#holds.get(head[0])
     if (hold === undefined) refuse(call, refusal.ended)
-    else hold.receive(call, head, input, this.#isGone)
+    else if (this.#mustWait?.(call.from) === true && !hold.isKept) {
+      const copy = new Uint8Array(input)
+      hold.holdBack(call, () => hold.receive(call, head, copy, this.#isGone))
+    } else hold.receive(call, head, input, this.#isGone)
+  }
+
+  get #ordinary(): ReadonlyArray<Hold> {
+    return [...this.#entries.keys()].filter(({ isKept }) => !isKept)
+  }
+
+  /** Whether there is a hold that isn't kept. */
+  get hasOrdinary(): boolean {
+    return this.#entries.size > this.#kept
+  }
+
+  /** The calls that are running on such holds. */
+  get commands(): ReadonlyArray<Served> {
+    return this.#ordinary.flatMap(({ commands }) => commands)
+  }
+
+  /** Holds back the calls of some callers from now on, and starts those of the others. */
+  holdBack(mustWait: MustWait): void {
+    this.#mustWait = mustWait
+    for (const hold of this.#ordinary) hold.startWaiting(mustWait)
   }
 
   /** Ends each hold that isn't kept as soon as its calls have finished. The returned effect waits for all of them. */
   retire(): Effect.Effect<void> {
     if (this.#accepts === "all") this.#accepts = "kept"
-    const ordinary = [...this.#entries.keys()].filter(({ isKept }) => !isKept)
     return Effect.all(
-      ordinary.map((hold) => hold.retire("closed")),
+      this.#ordinary.map((hold) => hold.retire("closed")),
       { discard: true }
     )
   }

@@ -3,14 +3,15 @@
  *
  * 1. **Stop taking work.** When the node begins to drain, the server carries on for `drainDelay`, and then stops listening.
  * 2. **Finish the work.** Requests finish by themselves. WebSockets stay open for the commands of registries, and for the background
- *    work that is running now. Later work doesn't count here, because a busy WebSocket would never run out of it. To finish their
- *    commands, the holds of registries have to end. Requests may still call them, and so get the first half of the time.
+ *    work that is running now. Later work doesn't count here, because a busy WebSocket would never run out of it. New commands
+ *    are held back meanwhile (see `Shutdown.commands` in core), but only once the requests have had half of the time.
  * 3. **Close the connections** (see `serverConnections.ts`).
  * 4. **Finish what that has started,** and the rest of the background work.
  *
  * The last three steps share `closeTimeout`. The connections that remain after it are cut off, with a warning if they had a request.
  * Background work goes on while the node leaves.
  */
+import type { Service } from "@gc/core/Cluster"
 import type { BackgroundWork } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import { once } from "node:events"
@@ -28,14 +29,17 @@ const checkInterval = 10
 /** The milliseconds that socket.io's `disconnect` handlers get if earlier work has used up `closeTimeout`. */
 const leastForHandlers = 1_000
 
+/** How long the clients get to answer the closing of their WebSockets, before anything goes on without them. */
+const disconnectTime = 1_000
+
 export interface Settings {
   /** In milliseconds, like `closeTimeout`. */
   readonly drainDelay: number
   readonly closeTimeout: number
   readonly draining: AbortSignal
   readonly background: BackgroundWork
-  /** Finishes the work that gc's features are doing over the app's connections. */
-  readonly beforeDisconnect: Effect.Effect<void>
+  /** The work that gc's features may be doing over the app's connections. */
+  readonly commands: ReturnType<Service["unstableInternals"]>["shutdown"]["commands"]
   /** Tells the node that work has not finished in time. */
   readonly onCutOff: () => void
   readonly runner: Runner
@@ -49,7 +53,7 @@ export interface Servers {
 
 /** Returns the servers in what the app has passed, or throws. */
 export const serversOf = (given: unknown): Servers => {
-  const io = "engine" in Object(given) && "httpServer" in Object(given) ? (given as Io) : undefined
+  const io = "httpServer" in Object(given) ? (given as Io) : undefined
   const http = Object(io === undefined ? given : io.httpServer) as Server
   if ("closeAllConnections" in http || "updateSettings" in (http as object)) return { http, io }
   const text =
@@ -77,23 +81,23 @@ export class ClosingServer {
   }
 
   async #close(): Promise<void> {
-    const { background, closeTimeout, drainDelay, draining } = this.#settings
+    const { background, closeTimeout, commands, drainDelay, draining } = this.#settings
     if (!draining.aborted) await once(draining, "abort")
     this.#connections.stopReuse()
     if (this.#http.listening) await sleep(Math.min(drainDelay, maxDelay))
     this.#deadline = performance.now() + closeTimeout
     // Such a client couldn't answer its command once the server has stopped listening.
-    if (this.#io?.hasPollingClients === true) {
-      this.#connections.admitOnlyPolling()
-      await this.#finishCommands()
-    }
-    this.#connections.stopListening()
+    const isPolled = this.#io?.hasPollingClients === true && commands.arePossible()
+    if (isPolled) this.#connections.admitOnlyPolling()
+    else this.#connections.stopListening()
 
-    // Without such connections, the holds of registries can stay for the requests in progress, until the node leaves.
-    if (this.#connections.hasUpgraded || this.#io?.hasClients === true) await this.#finishWork()
+    const hasClients = this.#connections.hasUpgraded || this.#io?.hasClients === true
+    if (hasClients) await this.#finishWork()
+    if (isPolled) this.#connections.stopListening()
 
-    this.#connections.closeUpgraded()
-    if (this.#io !== undefined) void this.#closeIo(this.#io)
+    if (this.#io === undefined) this.#connections.closeUpgraded()
+    else void this.#closeIo(this.#io)
+    if (hasClients) await this.#awaitDisconnection()
 
     await this.#until(() => this.#connections.isEmpty && !background.isWorking)
     await this.#cutOff()
@@ -102,19 +106,27 @@ export class ClosingServer {
   }
 
   async #finishWork(): Promise<void> {
-    const { background } = this.#settings
-    const [hasAnswers] = await Promise.all([this.#finishCommands(), this.#wait(background.awaitCurrent)])
-    if (hasAnswers) return
+    const { background, closeTimeout, commands } = this.#settings
+    const finishOthers = async (): Promise<unknown> => {
+      await this.#until(() => !this.#connections.hasRequests || performance.now() >= this.#deadline - closeTimeout / 2)
+      return this.#wait(commands.holdBack("others"))
+    }
+    await Promise.all([finishOthers(), this.#wait(background.awaitCurrent)])
+    if (await this.#wait(commands.holdBack("all"))) return
     this.#warn(
       "closing the WebSockets although commands of a registry did not finish within closeTimeout; raise that option of closeOnShutdown()"
     )
   }
 
-  /** Ends the holds of registries, once the requests have had their turn. Returns whether the commands have finished. */
-  async #finishCommands(): Promise<boolean> {
-    const { beforeDisconnect, closeTimeout } = this.#settings
-    await this.#until(() => !this.#connections.hasRequests || performance.now() >= this.#deadline - closeTimeout / 2)
-    return this.#wait(beforeDisconnect)
+  /** Lets the app release the holds of its WebSockets, and then lets this node call the remaining ones again. */
+  async #awaitDisconnection(): Promise<void> {
+    const { commands, runner } = this.#settings
+    const limit = performance.now() + disconnectTime
+    await this.#until(() => !this.#connections.hasUpgraded || performance.now() >= limit)
+    // socket.io has no use for a client that it has disconnected, and one that is asleep would never answer.
+    if (this.#io !== undefined) this.#connections.destroyUpgraded()
+    await nextTurn()
+    runner.fork(commands.holdBack("others"))
   }
 
   /** Counts the `disconnect` handlers as background work, but only until the deadline, because some wait for their user to return. */
@@ -130,7 +142,7 @@ export class ClosingServer {
       end()
     }
     const timer = setTimeout(giveUp, Math.min(timeLeft, maxDelay)).unref()
-    await io.close().catch(this.#onFailure)
+    await io.close(() => this.#connections.closeUpgraded()).catch(this.#onFailure)
     clearTimeout(timer)
     end()
   }
@@ -139,7 +151,7 @@ export class ClosingServer {
   async #wait(effect: Effect.Effect<void>): Promise<boolean> {
     const fiber = this.#settings.runner.fork(effect)
     const hasEnded = (): boolean => fiber.pollUnsafe() !== undefined
-    // The app gets a turn to close the connections of the holds that have just ended.
+    // An effect with nothing to wait for has to end even after the deadline.
     await nextTurn()
     await this.#until(hasEnded)
     return hasEnded()

@@ -38,7 +38,7 @@ export class ClusterServers {
       drainDelay: Duration.toMillis(drainDelay),
       draining: this.#insight.draining,
       background: this.background,
-      beforeDisconnect: this.#cluster.unstableInternals().shutdown.beforeDisconnect,
+      commands: this.#cluster.unstableInternals().shutdown.commands,
       onCutOff: () => this.#cluster.unstableInternals().shutdown.noteCutOff(),
       runner: this.#runner
     })

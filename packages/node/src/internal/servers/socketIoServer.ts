@@ -19,12 +19,12 @@ interface Namespace {
   prependListener(event: "connect", listener: (socket: IoSocket) => void): unknown
 }
 
-/** The parts of socket.io's `Server` that gc uses. */
+/** The parts of socket.io's `Server` that gc uses. The app may pass a wrapper that only has `httpServer` and `close`. */
 export interface Io {
   readonly httpServer: { close(onClosed?: () => void): unknown }
-  readonly engine: { readonly clientsCount: number; close(): unknown }
+  readonly engine?: { readonly clientsCount: number; close(): unknown }
   readonly _nsps: ReadonlyMap<string, Namespace>
-  on(event: "new_namespace", listener: (namespace: Namespace) => void): unknown
+  on?(event: "new_namespace", listener: (namespace: Namespace) => void): unknown
   close(): unknown
 }
 
@@ -52,11 +52,11 @@ export class SocketIoServer {
     this.#io = io
     this.#namespaces = "emitReserved" in io ? io._nsps : new Map()
     for (const namespace of this.#namespaces.values()) this.#followNamespace(namespace)
-    io.on("new_namespace", (namespace) => this.#followNamespace(namespace))
+    io.on?.("new_namespace", (namespace) => this.#followNamespace(namespace))
   }
 
   get hasClients(): boolean {
-    return this.#io.engine.clientsCount > 0
+    return (this.#io.engine?.clientsCount ?? 0) > 0
   }
 
   /** Whether a client uses long polling, and so needs a new connection for everything that it sends. */
@@ -65,13 +65,14 @@ export class SocketIoServer {
     return sockets.some(({ conn }) => conn.transport.name === "polling")
   }
 
-  /** Call it once the HTTP server has stopped listening. */
-  async close(): Promise<void> {
+  /** Call it once the HTTP server has stopped listening. `closeWebSockets` runs after the handlers that may say goodbye have begun. */
+  async close(closeWebSockets: () => void): Promise<void> {
     const { engine, httpServer } = this.#io
     // These are the steps of `io.close()` that concern the clients.
     for (const { sockets } of this.#namespaces.values())
       sockets.forEach((socket) => socket._onclose("server shutting down"))
-    engine.close()
+    closeWebSockets()
+    engine?.close()
     await this.#awaitHandlers()
     // An HTTP server that is closed twice also emits `close` twice.
     const close = httpServer.close.bind(httpServer)
