@@ -297,6 +297,22 @@ describe("closeOnShutdown", () => {
     expect([heard, a.warnings]).toEqual([["opened", "left"], []])
   })
 
+  it("lets another node call such a hold for work that the closing of a WebSocket has started", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    const b = await joinTest(settings("b", [a]))
+    await b.awaitMembers(2)
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const [here, there] = [await a.registry<null, string>("rooms"), await b.registry<null, string>("rooms")]
+    here.hold("lobby", () => "left")
+    const answer = Promise.withResolvers<string>()
+    new WebSocketServer({ server }).on("connection", (socket) =>
+      socket.on("close", () => a.waitUntil(there.call("lobby", null).then(answer.resolve)))
+    )
+    await once(new WebSocket(`ws://127.0.0.1:${await listen(server)}`), "open")
+    await a.leave()
+    expect([await answer.promise, a.warnings]).toEqual(["left", []])
+  })
+
   it("accepts a wrapper that only has httpServer and close", async () => {
     const [a, httpServer] = [await joinTest(settings("a")), http.createServer()]
     let closed = 0

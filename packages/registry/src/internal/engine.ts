@@ -16,7 +16,7 @@
  * again after their first item. A call that doesn't wait for a holder asks the members before it fails (see `lookups.ts`).
  *
  * **In a shutdown,** a hold retires, unless it is **kept**. A kept hold is background work, and the node keeps serving for it. If a
- * server closes its WebSockets earlier, new calls are **held back** until their hold has ended, or turns out to need no WebSocket.
+ * server closes its WebSockets earlier, new calls are **held back** meanwhile, and go elsewhere if their hold ends.
  *
  * A call is only sent again if it has certainly not run, or is repeatable. `Holds` owns this node's holds, and `Lines` its
  * calls. Both deal in bytes and callbacks, and each API adds its schemas and timeouts.
@@ -52,9 +52,6 @@ export interface Engine {
   readonly closeHold: (key: string, hold: Hold) => void
   readonly holderOf: (key: string) => Entry<number> | undefined
 }
-
-/** The time between two checks of the commands that a shutdown is waiting for, in milliseconds. */
-const checkInterval = 5
 
 const invalidName = (name: unknown): OptionInvalid =>
   new OptionInvalid({
@@ -130,16 +127,19 @@ export const openEngine = Effect.fnUntraced(function* (
     shared ?? new BackgroundWork(shutdown, (text) => log("Warn", `kept ${fullName}`, text, { registry: name }))
   if (shared === undefined) yield* Effect.addFinalizer(() => Effect.sync(() => background.close()))
 
-  const holdBack = Effect.fnUntraced(function* (whose: "others" | "all") {
-    holds.holdBack((from) => whose === "all" || from !== cluster.self.name)
-    const running = holds.commands
-    while (running.some(({ isOpen }) => isOpen)) yield* shutdown.timers.sleep(checkInterval)
-  })
-  yield* shutdown.joinInScope({ commands: { arePossible: () => holds.hasOrdinary, holdBack } })
+  const commands = {
+    arePossible: () => holds.hasOrdinary,
+    setHeldBack: (isHeldBack: boolean) => holds.setHeldBack(isHeldBack),
+    watchRunning: () => {
+      const running = holds.commands
+      return () => !running.some(({ isOpen }) => isOpen)
+    }
+  }
+  yield* shutdown.joinInScope({ commands })
   // The holds end first, so that their connections move, and this node's own calls find them there.
   const finish = Effect.suspend(() => {
     calls.startWaiting()
-    holds.holdBack((from) => from !== cluster.self.name)
+    holds.setHeldBack(false)
     const first = Effect.all([holds.retire(), kept, lines.finished], { concurrency: "unbounded", discard: true })
     // As with other calls, those that the app has made in the meantime get one more wait.
     return Effect.andThen(first, lines.finished)

@@ -91,9 +91,11 @@ export class Hold {
     call.onEnded = () => void waiting.delete(call)
   }
 
-  startWaiting(mustWait: MustWait): void {
-    for (const [call, start] of this.#waiting ?? [])
-      if (!mustWait(call.from) && this.#waiting?.delete(call) === true) start()
+  startWaiting(): void {
+    for (const [call, start] of this.#waiting ?? []) {
+      this.#waiting?.delete(call)
+      start()
+    }
   }
 
   /** They haven't run, so their callers send them to the next holder. */
@@ -138,7 +140,6 @@ export class Hold {
 
 type Publications = OpenPresence<number>["publications"]
 type Written = Parameters<Publications["end"]>[0]
-type MustWait = (caller: string) => boolean
 type IsGone = (node: string) => boolean
 
 const refuse = (call: Served, why: number): void => {
@@ -155,8 +156,8 @@ export class Holds {
   /** The number of holds that a shutdown waits for. The latch is open while there are none. */
   #kept = 0
   readonly #noneKept = Latch.makeUnsafe(true)
-  /** Whose calls to the holds that aren't kept are held back. */
-  #mustWait: MustWait | undefined
+  /** Whether new calls to the holds that aren't kept are held back. */
+  #isHeldBack = false
   /** Which new holds are accepted. */
   #accepts: "all" | "kept" | "none" = "all"
 
@@ -223,7 +224,7 @@ export class Holds {
   receive(call: Served, head: Head, input: Uint8Array): void {
     const hold = this.#holds.get(head[0])
     if (hold === undefined) refuse(call, refusal.ended)
-    else if (this.#mustWait?.(call.from) === true && !hold.isKept) {
+    else if (this.#isHeldBack && !hold.isKept) {
       const copy = new Uint8Array(input)
       hold.holdBack(call, () => hold.receive(call, head, copy, this.#isGone))
     } else hold.receive(call, head, input, this.#isGone)
@@ -243,10 +244,9 @@ export class Holds {
     return this.#ordinary.flatMap(({ commands }) => commands)
   }
 
-  /** Holds back the calls of some callers from now on, and starts those of the others. */
-  holdBack(mustWait: MustWait): void {
-    this.#mustWait = mustWait
-    for (const hold of this.#ordinary) hold.startWaiting(mustWait)
+  setHeldBack(isHeldBack: boolean): void {
+    this.#isHeldBack = isHeldBack
+    if (!isHeldBack) for (const hold of this.#ordinary) hold.startWaiting()
   }
 
   /** Ends each hold that isn't kept as soon as its calls have finished. The returned effect waits for all of them. */

@@ -3,8 +3,8 @@
  *
  * 1. **Stop taking work.** When the node begins to drain, the server carries on for `drainDelay`, and then stops listening.
  * 2. **Finish the work.** Requests finish by themselves. WebSockets stay open for the commands of registries, and for the background
- *    work that is running now. Later work doesn't count here, because a busy WebSocket would never run out of it. New commands
- *    are held back meanwhile (see `Shutdown.commands` in core), but only once the requests have had half of the time.
+ *    work that is running now. Later work doesn't count here, because a busy WebSocket would never run out of it. The commands
+ *    come last (see `commands.ts` in core), after the requests have had half of the time to send theirs.
  * 3. **Close the connections** (see `serverConnections.ts`).
  * 4. **Finish what that has started,** and the rest of the background work.
  *
@@ -26,7 +26,7 @@ import { type Io, SocketIoServer } from "./socketIoServer.ts"
 /** The time between two checks of a closing server, in milliseconds. */
 const checkInterval = 10
 
-/** The milliseconds that socket.io's `disconnect` handlers get if earlier work has used up `closeTimeout`. */
+/** The milliseconds that commands, and socket.io's `disconnect` handlers, get if earlier work has used up `closeTimeout`. */
 const leastForHandlers = 1_000
 
 /** How long the clients get to answer the closing of their WebSockets, before anything goes on without them. */
@@ -87,7 +87,7 @@ export class ClosingServer {
     if (this.#http.listening) await sleep(Math.min(drainDelay, maxDelay))
     this.#deadline = performance.now() + closeTimeout
     // Such a client couldn't answer its command once the server has stopped listening.
-    const isPolled = this.#io?.hasPollingClients === true && commands.arePossible()
+    const isPolled = this.#io?.hasPollingClients === true && commands.arePossible
     if (isPolled) this.#connections.admitOnlyPolling()
     else this.#connections.stopListening()
 
@@ -107,33 +107,32 @@ export class ClosingServer {
 
   async #finishWork(): Promise<void> {
     const { background, closeTimeout, commands } = this.#settings
-    const finishOthers = async (): Promise<unknown> => {
-      await this.#until(() => !this.#connections.hasRequests || performance.now() >= this.#deadline - closeTimeout / 2)
-      return this.#wait(commands.holdBack("others"))
-    }
-    await Promise.all([finishOthers(), this.#wait(background.awaitCurrent)])
-    if (await this.#wait(commands.holdBack("all"))) return
+    await Promise.all([
+      this.#until(() => !this.#connections.hasRequests, this.#deadline - closeTimeout / 2),
+      this.#wait(background.awaitCurrent, this.#deadline)
+    ])
+    if (await this.#wait(commands.finish, this.#lastDeadline)) return
     this.#warn(
       "closing the WebSockets although commands of a registry did not finish within closeTimeout; raise that option of closeOnShutdown()"
     )
   }
 
-  /** Lets the app release the holds of its WebSockets, and then lets this node call the remaining ones again. */
+  /** Lets the app release the holds of its WebSockets, and then lets the commands for the remaining ones go on. */
   async #awaitDisconnection(): Promise<void> {
-    const { commands, runner } = this.#settings
+    const { commands } = this.#settings
     const limit = performance.now() + disconnectTime
     await this.#until(() => !this.#connections.hasUpgraded || performance.now() >= limit)
     // socket.io has no use for a client that it has disconnected, and one that is asleep would never answer.
     if (this.#io !== undefined) this.#connections.destroyUpgraded()
     await nextTurn()
-    runner.fork(commands.holdBack("others"))
+    commands.resume()
   }
 
   /** Counts the `disconnect` handlers as background work, but only until the deadline, because some wait for their user to return. */
   async #closeIo(io: SocketIoServer): Promise<void> {
-    const { background, closeTimeout, onCutOff } = this.#settings
+    const { background, onCutOff } = this.#settings
     const end = background.begin("socket.io's disconnect handlers")
-    const timeLeft = Math.max(this.#deadline - performance.now(), Math.min(closeTimeout, leastForHandlers))
+    const timeLeft = this.#lastDeadline - performance.now()
     const giveUp = (): void => {
       onCutOff()
       this.#warn(
@@ -147,19 +146,24 @@ export class ClosingServer {
     end()
   }
 
-  /** Waits for an effect, or until the deadline. Returns whether it has ended. */
-  async #wait(effect: Effect.Effect<void>): Promise<boolean> {
-    const fiber = this.#settings.runner.fork(effect)
-    const hasEnded = (): boolean => fiber.pollUnsafe() !== undefined
-    // An effect with nothing to wait for has to end even after the deadline.
-    await nextTurn()
-    await this.#until(hasEnded)
-    return hasEnded()
+  /** The deadline for work that begins now, and must get a chance. */
+  get #lastDeadline(): number {
+    return Math.max(this.#deadline, performance.now() + Math.min(this.#settings.closeTimeout, leastForHandlers))
   }
 
-  /** Waits for a condition, or until the deadline. */
-  async #until(isOver: () => boolean): Promise<void> {
-    while (!isOver() && performance.now() < this.#deadline) {
+  /** Waits for an effect, or interrupts it at a deadline. Returns whether it has ended. */
+  async #wait(effect: Effect.Effect<void>, deadline: number): Promise<boolean> {
+    const fiber = this.#settings.runner.fork(effect)
+    const hasEnded = (): boolean => fiber.pollUnsafe() !== undefined
+    await this.#until(hasEnded, deadline)
+    if (hasEnded()) return true
+    fiber.interruptUnsafe()
+    return false
+  }
+
+  /** Waits for a condition, or until a deadline. */
+  async #until(isOver: () => boolean, deadline: number = this.#deadline): Promise<void> {
+    while (!isOver() && performance.now() < deadline) {
       this.#connections.endQuiet()
       await sleep(checkInterval)
     }

@@ -7,7 +7,7 @@
  * 2. **Stopping** begins at the first sign, which is a signal (see `signals.ts`) or `leave`. The members see it, and give their
  *    new work to other nodes. Nothing is refused yet, because an app may keep running for minutes. An Effect app closes its
  *    layers in this phase, and each of them first waits for its own work. So does a server of the app, which stops taking work, finishes
- *    what it has accepted (see `commands` and `backgroundWork.ts`), and closes its connections.
+ *    what it has accepted (see `commands.ts` and `backgroundWork.ts`), and closes its connections.
  * 3. **Finishing** begins with `leave`. Handlers answer their calls, jobs stop, and readers finish (see `readerDrain.ts`). The node
  *    then sends the messages that it has accepted (see `unsent.ts`).
  * 4. **Goodbye.** Nothing can send any more, so features write their last frames, and the protocol writes LEAVE (see `leave.ts`).
@@ -23,6 +23,7 @@ import type { ShutdownTimers } from "../../../transport/internal/shutdownTimers.
 import { isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import { Budget } from "./budget.ts"
+import { Commands, type CommandSource } from "./commands.ts"
 import { everything, graphOf } from "./layerGraph.ts"
 import { ReaderDrain } from "./readerDrain.ts"
 import { Work } from "./work.ts"
@@ -35,22 +36,12 @@ export type Phase = "running" | "stopping" | "finishing" | "goodbye"
 /** Calls are counted apart, because the servers stay open for all other work, but must not stay open for themselves. */
 type WorkKind = "calls" | "other"
 
-/** Whose new commands have to wait: those of the other members, or this node's own too. */
-export type HeldBack = "others" | "all"
-
-export interface Commands {
-  /** Whether any command could arrive. */
-  readonly arePossible: () => boolean
-  /** Sets whose commands wait from now on, starts the others, and waits for those that are running then. */
-  readonly holdBack: (whose: HeldBack) => Effect.Effect<void>
-}
-
 /** What a feature does in each phase. The steps of all participants for one phase run together. */
 export interface Participant {
   /** Runs synchronously when the node begins to stop, or as the participant joins a node that is stopping already. */
   readonly onStopping?: () => void
   /** Work that may run over the app's own connections, which a stopping node's server closes early. */
-  readonly commands?: Commands
+  readonly commands?: CommandSource
   /** Runs synchronously as `leave` begins, for work that must not use up the time that the node has for leaving. */
   readonly beforeLeaving?: () => void
   /** Finishes the feature's work while the links are open. It never runs if the participant joins after `isLeaving`. */
@@ -82,6 +73,7 @@ export class Shutdown {
   readonly drainTimeout: number
   readonly budget: Budget
   readonly readers: ReaderDrain
+  readonly commands: Commands = new Commands(this)
   /** Whether the process has had a signal to stop. If that signal begins the stop, this is set before any participant hears of it. */
   hasSignal: boolean = false
   readonly #engine: Engine
@@ -160,24 +152,6 @@ export class Shutdown {
       ({ finish, goodbye }) => (phase === "goodbye" ? goodbye : finish) ?? []
     )
     return Effect.all(steps, { concurrency: "unbounded", discard: true })
-  }
-
-  /**
-   * The commands of all participants, without a time limit. On a node that goes on running, there are none.
-   *
-   * A server first holds back those of the others, because a running command may need further ones of its own node. It then holds back
-   * all, and closes its WebSockets. Once those have gone, it lets its own node's commands through again, since some never needed one.
-   */
-  readonly commands: Commands = {
-    arePossible: () => this.#commands.some(({ arePossible }) => arePossible()),
-    holdBack: (whose) =>
-      Effect.suspend(() =>
-        Effect.forEach(this.#commands, ({ holdBack }) => holdBack(whose), { concurrency: "unbounded", discard: true })
-      )
-  }
-
-  get #commands(): ReadonlyArray<Commands> {
-    return this.isStopping ? [...this.participants].flatMap(({ commands }) => commands ?? []) : []
   }
 
   /** The milliseconds that work which is about to be cut off may still take. */
