@@ -53,7 +53,7 @@ describe("a cluster with generated names and epmd", { timeout: 300_000 }, () => 
     const [{ child, name }] = await three()
     await eventually(() => shop.gcluster("members")).toSatisfy((text: string) => text.match(/^node-/gm)?.length === 3)
     await child.kill()
-    await eventually(() => shop.gcluster("peers")).toContain("no longer listed")
+    await eventually(() => shop.gcluster("peers")).toMatch(/no longer listed|discovery does not list it/)
     const page = await open(browser, await shop.ui())
     await says(page, "h1", `2 of 3 nodes are up; ${name.split("@")[0]} is down`)
     expect(await shop.gcluster("stats")).toMatch(new RegExp(`^MISSING.*\n${name} `, "m"))

@@ -159,6 +159,18 @@ describe("a schedule whose last run has failed", () => {
     }).pipe(quietly)
   )
 
+  it.effect("is published without delay, even if it fails just after its job has had no leader", () =>
+    Effect.gen(function* () {
+      const { hostsOf, nodes, pass, schedule } = yield* world
+      const overdue = { cron: "@yearly", catchUp: "400 days", lastRun: Effect.succeed(new Date("2026-01-01")) } as const
+      yield* pass(0.5)
+      yield* schedule("a", "report", overdue, () => Effect.fail("broken"))
+      while (!(yield* hostsOf(failed)).includes("a")) yield* pass(0.01)
+      yield* pass(0.05)
+      assert.strictEqual(Observer.jobsOf(yield* nodes.b.cluster.members)[0]?.failure?.node, "node@a")
+    }).pipe(quietly)
+  )
+
   it.effect("takes no room in the metadata that the app needs, and says so once a minute", () =>
     Effect.gen(function* () {
       const { failure, nodes, pass, warnings } = yield* failing(["c"])

@@ -89,6 +89,7 @@ export const send = async (port: number, { ending, isPatient, pieces }: Attempt)
     await Promise.race([new Promise((resolve) => socket.end().once("end", resolve)), delay(moment)])
   if (ending === "reset" && !socket.writableEnded) socket.resetAndDestroy()
   else socket.destroy()
-  await closed
+  // Only the server is under test, so nothing depends on this end.
+  await Promise.race([closed, delay(1_000, undefined, { ref: false })])
   return answer
 }

@@ -38,7 +38,11 @@ export const watchJobs = (cluster: Service): void => {
   const now = (): number => Math.floor(timing.clock.currentTimeMillisUnsafe())
   tools.addRows("leaderlessJobs", () => jobs.current(now()))
   const changed = Latch.makeUnsafe()
-  failures.onChange = () => void changed.openUnsafe()
+  const hasFailed = Latch.makeUnsafe()
+  failures.onChange = () => {
+    changed.openUnsafe()
+    hasFailed.openUnsafe()
+  }
 
   const warnOfNoRoom = (): void => {
     const text =
@@ -75,6 +79,7 @@ export const watchJobs = (cluster: Service): void => {
     let published: string | undefined
     for (;;) {
       changed.closeUnsafe()
+      hasFailed.closeUnsafe()
       const current = jobs.current(now())
       show(new Map(current.filter(isWorthShowing).map(({ name, since }) => [name, since])))
       const entry = writeEntry(
@@ -85,7 +90,7 @@ export const watchJobs = (cluster: Service): void => {
       // The next leader needs a failure without delay. Otherwise, time alone only changes something for a job that has no leader.
       if (!failures.isEmpty) yield* Effect.timeoutOption(changed.await, interval)
       else if (current.length === 0) yield* changed.await
-      else yield* Effect.sleep(interval)
+      else yield* Effect.timeoutOption(hasFailed.await, interval)
     }
   })
 
