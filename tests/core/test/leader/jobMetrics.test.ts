@@ -162,8 +162,12 @@ describe("a schedule whose last run has failed", () => {
   it.effect("is published without delay, even if it fails just after its job has had no leader", () =>
     Effect.gen(function* () {
       const { hostsOf, nodes, pass, schedule } = yield* world
-      const overdue = { cron: "@yearly", catchUp: "400 days", lastRun: Effect.succeed(new Date("2026-01-01")) } as const
-      yield* pass(0.5)
+      const overdue = {
+        settle: "2500 millis",
+        cron: "@yearly",
+        catchUp: "400 days",
+        lastRun: Effect.succeed(new Date("2026-01-01"))
+      } as const
       yield* schedule("a", "report", overdue, () => Effect.fail("broken"))
       while (!(yield* hostsOf(failed)).includes("a")) yield* pass(0.01)
       yield* pass(0.05)
