@@ -72,7 +72,8 @@ it.live(
       const deploy = { isOver: false }
       const user = async (stops: boolean) => {
         const [first, second] = [await openTab(), await openTab()]
-        while (!deploy.isOver)
+        // During the deploys, a busy machine can make every stop come too late.
+        while (!deploy.isOver || (stops && runs.every(({ count }) => count === 100)))
           runs.push(await runOnce(site, first, second, stops ? 10 + ((runs.length * 23) % 70) : undefined))
       }
       const users = yield* Effect.forkChild(Effect.promise(() => Promise.all([user(false), user(true)])))
