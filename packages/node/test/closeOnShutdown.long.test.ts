@@ -322,7 +322,11 @@ describe("closeOnShutdown", () => {
     expect([closed, httpServer.listening, a.warnings]).toEqual([1, false, []])
   })
 
-  it("has a counterpart in Readiness.around, which keeps those holds too", async () => {
+  /** Runs a test on a node of the Effect API. Its `stop` closes a server's layer inside `Readiness.around`, as a signal would. */
+  const aroundServer = <A>(
+    serverLayer: Layer.Layer<never>,
+    test: (cluster: Cluster, stop: () => Promise<void>) => Promise<A>
+  ): Promise<A> => {
     const cookie = Redacted.make(`hex:${"5a".repeat(32)}`)
     const node = Layer.provide(
       CoreCluster.layer({ cluster: "tests", node: "a@127.0.0.1", cookie, drainTimeout: "1 hour" }),
@@ -331,12 +335,41 @@ describe("closeOnShutdown", () => {
     const program = Effect.gen(function* () {
       const cluster = yield* make
       const scope = yield* Scope.make()
-      yield* Layer.buildWithScope(Readiness.around(Layer.empty, { drainDelay: 0 }), scope)
+      yield* Layer.buildWithScope(Readiness.around(serverLayer, { drainDelay: 0 }), scope)
       const { shutdown } = (yield* CoreCluster.Cluster).unstableInternals()
       const stop = () => (shutdown.begin(), Effect.runPromise(Scope.close(scope, Exit.void)))
-      return yield* Effect.promise(() => callDuringStop(cluster, http.createServer(), stop))
+      return yield* Effect.promise(() => test(cluster, stop))
     })
-    expect(await Effect.runPromise(Effect.provide(Effect.scoped(program), node))).toBe("saved")
+    return Effect.runPromise(Effect.provide(Effect.scoped(program), node))
+  }
+
+  it("has a counterpart in Readiness.around, which keeps those holds too", async () => {
+    const answer = aroundServer(Layer.empty, (cluster, stop) => callDuringStop(cluster, http.createServer(), stop))
+    expect(await answer).toBe("saved")
+  })
+
+  it("has a counterpart in Readiness.around, which lets a command finish, and a finalizer call a hold without a WebSocket", async () => {
+    const heard: Array<string> = []
+    let closeServer = async (): Promise<void> => {}
+    const serverLayer = Layer.effectDiscard(Effect.addFinalizer(() => Effect.promise(() => closeServer())))
+    await aroundServer(serverLayer, async (cluster, stop) => {
+      const keys = await cluster.registry<string, void>("keys")
+      keys.hold("lobby", (what) => void heard.push(what))
+      keys.hold("lock", () => sleep(200).then(() => keys.call("lobby", "opened")))
+      const server = http.createServer()
+      const accepted = once(new WebSocketServer({ server }), "connection")
+      new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
+      const [socket] = await accepted
+      closeServer = async () => {
+        heard.push("closing")
+        socket.close()
+        await keys.call("lobby", "left")
+      }
+      const command = keys.call("lock", "open")
+      await sleep(50)
+      await Promise.all([command, stop()])
+    })
+    expect(heard).toEqual(["opened", "closing", "left"])
   })
 
   it("keeps a WebSocket open for the background work in progress, but not for later work", async () => {
