@@ -110,10 +110,11 @@ describe("an extension", () => {
     })
   )
 
-  it.effect("is told of a misspelled callback, and of a step that isn't an effect", () =>
+  it.effect("is told of a misspelled callback or level, and of a step that isn't an effect", () =>
     Effect.gen(function* () {
       const extension = yield* open((yield* pair()).a)
       assert.throws(() => extension.listen({ onMessage: () => {} } as never), /onMessage/)
+      assert.throws(() => extension.log("warn" as never, "key", "text"), /a level such as "Warn"/)
       assert.throws(() => extension.onShutdown({ goodbye: async () => {} } as never), /goodbye .* must be an effect/)
     })
   )

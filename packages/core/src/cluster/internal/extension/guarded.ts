@@ -2,6 +2,7 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
+import * as LogLevel from "effect/LogLevel"
 import { expectKnown } from "../../../errors/internal/knownOptions.ts"
 import { isBytes } from "../../../protocol/wire/bytes.ts"
 import { textOf } from "../../../safeguards/internal/foreign.ts"
@@ -115,7 +116,11 @@ export const guarded = (name: string, own: OwnExtension): Extension => {
       fiber.addObserver(() => fibers.delete(fiber))
       return fiber
     },
-    log: (level, key, text, fields) => own.log(level, `extension ${name} ${key}`, text, { extension: name, ...fields }),
+    log: (level, key, text, fields) => {
+      if (!LogLevel.values.includes(level))
+        throw new TypeError(`expected a level such as "Warn", but got ${textOf(level)}`)
+      own.log(level, `extension ${name} ${key}`, text, { extension: name, ...fields })
+    },
     listen,
     trySend: (node, frame) => {
       if (!isBytes(frame)) throw new TypeError(notBytes)
