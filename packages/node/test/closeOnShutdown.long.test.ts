@@ -325,7 +325,7 @@ describe("closeOnShutdown", () => {
   /** Runs a test on a node of the Effect API. Its `stop` closes a server's layer inside `Readiness.around`, as a signal would. */
   const aroundServer = <A>(
     serverLayer: Layer.Layer<never>,
-    test: (cluster: Cluster, stop: () => Promise<void>) => Promise<A>
+    test: (cluster: Cluster, stop: () => Promise<void>, shutdown: { timeLeft(): number }) => Promise<A>
   ): Promise<A> => {
     const cookie = Redacted.make(`hex:${"5a".repeat(32)}`)
     const node = Layer.provide(
@@ -338,7 +338,7 @@ describe("closeOnShutdown", () => {
       yield* Layer.buildWithScope(Readiness.around(serverLayer, { drainDelay: 0 }), scope)
       const { shutdown } = (yield* CoreCluster.Cluster).unstableInternals()
       const stop = () => (shutdown.begin(), Effect.runPromise(Scope.close(scope, Exit.void)))
-      return yield* Effect.promise(() => test(cluster, stop))
+      return yield* Effect.promise(() => test(cluster, stop, shutdown))
     })
     return Effect.runPromise(Effect.provide(Effect.scoped(program), node))
   }
@@ -372,6 +372,23 @@ describe("closeOnShutdown", () => {
     expect(heard).toEqual(["opened", "closing", "left"])
   })
 
+  it("has a counterpart in Readiness.around, whose wait for a slow command leaves the node its time for leaving", async () => {
+    const timeLeft = await aroundServer(Layer.empty, async (cluster, stop, shutdown) => {
+      const keys = await cluster.registry<null, void>("keys")
+      keys.hold("slow", () => sleep(500))
+      const server = http.createServer()
+      const accepted = once(new WebSocketServer({ server }), "connection")
+      new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
+      const [socket] = await accepted
+      const command = keys.call("slow", null)
+      await sleep(50)
+      await Promise.all([command, stop()])
+      socket.close()
+      return shutdown.timeLeft()
+    })
+    expect(timeLeft).toBe(3_600_000)
+  })
+
   it("keeps a WebSocket open for the background work in progress, but not for later work", async () => {
     const a = await joinTest(settings("a"))
     const server = http.createServer()
@@ -403,6 +420,26 @@ describe("closeOnShutdown", () => {
     await a.leave()
     expect((await failure).code).toBe("stopped")
     expect(a.warnings).toEqual([expect.stringContaining("commands of a registry did not finish within closeTimeout")])
+  })
+
+  it("starts no command on a closing WebSocket, even if a slow one has used up closeTimeout", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    const devices = await a.registry<null, void>("devices")
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: 500 })
+    const states: Array<number> = []
+    devices.hold("slow", (_, { signal }) => once(signal, "abort").then(() => {}))
+    new WebSocketServer({ server }).on("connection", (socket) => {
+      const held = devices.hold("healthy", () => void states.push(socket.readyState))
+      socket.on("close", () => held.end())
+    })
+    await once(new WebSocket(`ws://127.0.0.1:${await listen(server)}`), "open")
+    const slow = failureOf(devices.call("slow", null))
+    await sleep(50)
+    const leaving = a.leave()
+    await expect.poll(() => server.listening, { interval: 5 }).toBe(false)
+    const heldBack = devices.call("healthy", null, { timeout: 2_000 }).catch(() => {})
+    await Promise.all([slow, heldBack, leaving])
+    expect(states.filter((state) => state !== WebSocket.OPEN)).toEqual([])
   })
 
   it("cuts off a stream of HTTP/2 after closeTimeout, with a warning", async () => {

@@ -121,7 +121,7 @@ describe.each([
     expect([await result, await leaving, warnings]).toEqual(["printed", undefined, []])
   })
 
-  it("takes no other request while it keeps listening for the answer of a polling client", async () => {
+  it("serves other requests while it keeps listening for the answer of a polling client", async () => {
     const { cluster, io, port, warnings } = await start()
     const printers = await cluster.registry("printers")
     io.on("connection", (socket) => void printers.hold("first", () => socket.emitWithAck("print")))
@@ -131,8 +131,9 @@ describe.each([
     const answer = await asked
     const leaving = cluster.leave()
     await sleep(100)
-    const { status } = await fetch(`http://127.0.0.1:${port}/orders`).finally(() => answer("printed"))
-    expect([status, await result, await leaving, warnings]).toEqual([503, "printed", undefined, []])
+    const script = `http://127.0.0.1:${port}/socket.io/socket.io.js`
+    const { status } = await fetch(script, { method: "HEAD" }).finally(() => answer("printed"))
+    expect([status, await result, await leaving, warnings]).toEqual([200, "printed", undefined, []])
   })
 
   it("warns of a handler that doesn't end within closeTimeout, and waits no longer", async () => {

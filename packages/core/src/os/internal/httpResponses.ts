@@ -32,7 +32,7 @@ export const isEventStream = ({ headers, method }: RequestHead): boolean =>
   method === "GET" && headers.accept === "text/event-stream"
 
 /** Whether a request belongs to the long polling of a socket.io client. */
-export const isPolling = ({ url = "" }: RequestHead): boolean => /[?&]EIO=\d/.test(url)
+const isPolling = ({ url = "" }: RequestHead): boolean => /[?&]EIO=\d/.test(url)
 
 /** Runs `close` without letting it destroy these sockets. */
 const sparing = (sockets: ReadonlyArray<Socket>, close: () => void): void => {

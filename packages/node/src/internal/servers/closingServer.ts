@@ -88,12 +88,15 @@ export class ClosingServer {
     this.#deadline = performance.now() + closeTimeout
     // Such a client couldn't answer its command once the server has stopped listening.
     const isPolled = this.#io?.hasPollingClients === true && commands.arePossible
-    if (isPolled) this.#connections.admitOnlyPolling()
-    else this.#connections.stopListening()
+    if (!isPolled) this.#connections.stopListening()
 
     const hasClients = this.#connections.hasUpgraded || this.#io?.hasClients === true
     if (hasClients) await this.#finishWork()
-    if (isPolled) this.#connections.stopListening()
+    if (isPolled) {
+      this.#connections.stopListening()
+      // The requests that have just arrived need the whole time too.
+      this.#deadline = performance.now() + closeTimeout
+    }
 
     if (this.#io === undefined) this.#connections.closeUpgraded()
     else void this.#closeIo(this.#io)
@@ -119,9 +122,9 @@ export class ClosingServer {
 
   /** Lets the app release the holds of its WebSockets, and then lets the commands for the remaining ones go on. */
   async #awaitDisconnection(): Promise<void> {
-    const { commands } = this.#settings
-    const limit = performance.now() + disconnectTime
-    await this.#until(() => !this.#connections.hasUpgraded || performance.now() >= limit)
+    const { closeTimeout, commands } = this.#settings
+    // This also waits after the deadline, because the commands would otherwise start on WebSockets that are closing.
+    await this.#until(() => !this.#connections.hasUpgraded, performance.now() + Math.min(disconnectTime, closeTimeout))
     // socket.io has no use for a client that it has disconnected, and one that is asleep would never answer.
     if (this.#io !== undefined) this.#connections.destroyUpgraded()
     await nextTurn()

@@ -7,7 +7,7 @@
  * - A WebSocket gets a close frame. Any other upgraded connection is ended like an idle one, but no earlier than the WebSockets.
  */
 import * as HttpServers from "@gc/core/unstable/HttpServers"
-import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from "node:http"
+import type { IncomingHttpHeaders, Server, ServerResponse } from "node:http"
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2"
 import type { AddressInfo, Socket } from "node:net"
 import type { TLSSocket } from "node:tls"
@@ -83,20 +83,6 @@ export class ServerConnections {
   /** Makes the responses tell their clients not to reuse their connections. */
   stopReuse(): void {
     this.#responses.stopReuse()
-  }
-
-  /** Answers new requests with 503 until the server stops listening, unless they belong to the long polling of socket.io. */
-  admitOnlyPolling(): void {
-    for (const server of this.#servers) {
-      const emit = server.emit.bind(server) as (event: string | symbol, ...values: Array<unknown>) => boolean
-      server.emit = (event: string | symbol, ...values: Array<unknown>): boolean => {
-        const [request, response] = values as [IncomingMessage, ServerResponse]
-        if (event !== "request" || this.#hasStoppedListening || HttpServers.isPolling(request))
-          return emit(event, ...values)
-        response.writeHead(503).end()
-        return true
-      }
-    }
   }
 
   stopListening(): void {
