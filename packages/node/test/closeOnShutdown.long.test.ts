@@ -422,6 +422,18 @@ describe("closeOnShutdown", () => {
     expect(a.warnings).toEqual([expect.stringContaining("commands of a registry did not finish within closeTimeout")])
   })
 
+  it("doesn't wait long for a client that is asleep, and so never answers the close frame", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const accepted = once(new WebSocketServer({ server, closeTimeout: 3_600_000 }), "connection")
+    const client = new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
+    const [[socket]] = await Promise.all([accepted, once(client, "open")])
+    client.pause()
+    await a.leave()
+    client.terminate()
+    expect([socket.readyState === WebSocket.OPEN, a.warnings]).toEqual([false, []])
+  })
+
   it("starts no command on a closing WebSocket, even if a slow one has used up closeTimeout", async () => {
     const [a, server] = [await joinTest(settings("a")), http.createServer()]
     const devices = await a.registry<null, void>("devices")

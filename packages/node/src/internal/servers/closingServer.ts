@@ -91,7 +91,7 @@ export class ClosingServer {
     if (!isPolled) this.#connections.stopListening()
 
     const hasClients = this.#connections.hasUpgraded || this.#io?.hasClients === true
-    if (hasClients) await this.#finishWork()
+    if (hasClients) await this.#finishWork(isPolled)
     if (isPolled) {
       this.#connections.stopListening()
       // The requests that have just arrived need the whole time too.
@@ -108,10 +108,11 @@ export class ClosingServer {
     await nextTurn()
   }
 
-  async #finishWork(): Promise<void> {
+  /** A server that `isListening` may never run out of requests, so it doesn't wait for those. */
+  async #finishWork(isListening: boolean): Promise<void> {
     const { background, closeTimeout, commands } = this.#settings
     await Promise.all([
-      this.#until(() => !this.#connections.hasRequests, this.#deadline - closeTimeout / 2),
+      this.#until(() => isListening || !this.#connections.hasRequests, this.#deadline - closeTimeout / 2),
       this.#wait(background.awaitCurrent, this.#deadline)
     ])
     if (await this.#wait(commands.finish, this.#lastDeadline)) return
@@ -125,8 +126,8 @@ export class ClosingServer {
     const { closeTimeout, commands } = this.#settings
     // This also waits after the deadline, because the commands would otherwise start on WebSockets that are closing.
     await this.#until(() => !this.#connections.hasUpgraded, performance.now() + Math.min(disconnectTime, closeTimeout))
-    // socket.io has no use for a client that it has disconnected, and one that is asleep would never answer.
-    if (this.#io !== undefined) this.#connections.destroyUpgraded()
+    // A client that is asleep would never answer.
+    this.#connections.destroyUpgraded()
     await nextTurn()
     commands.resume()
   }

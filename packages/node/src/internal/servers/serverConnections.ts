@@ -100,7 +100,8 @@ export class ServerConnections {
   /** Destroys the WebSockets that have written everything, but whose clients haven't closed them. */
   destroyUpgraded(): void {
     for (const [socket, { closer }] of this.#connections) {
-      if (closer !== undefined && socket.writableLength === 0 && !HttpServers.linkSockets.has(socket)) socket.destroy()
+      if (closer?.hasSentClose === true && socket.writableLength === 0 && !HttpServers.linkSockets.has(socket))
+        socket.destroy()
     }
   }
 
