@@ -422,16 +422,21 @@ describe("closeOnShutdown", () => {
     expect(a.warnings).toEqual([expect.stringContaining("commands of a registry did not finish within closeTimeout")])
   })
 
-  it("doesn't wait long for a client that is asleep, and so never answers the close frame", async () => {
+  it("receives what a client sent before it saw the close frame, even if that takes seconds", async () => {
     const [a, server] = [await joinTest(settings("a")), http.createServer()]
     a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
-    const accepted = once(new WebSocketServer({ server, closeTimeout: 3_600_000 }), "connection")
+    const accepted = once(new WebSocketServer({ server }), "connection")
     const client = new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
     const [[socket]] = await Promise.all([accepted, once(client, "open")])
+    const received: Array<string> = []
+    socket.on("message", (message: Buffer) => received.push(message.toString()))
     client.pause()
-    await a.leave()
-    client.terminate()
-    expect([socket.readyState === WebSocket.OPEN, a.warnings]).toEqual([false, []])
+    const leaving = a.leave()
+    await sleep(1_500)
+    client.send("late")
+    client.resume()
+    const [[code]] = await Promise.all([once(client, "close"), leaving])
+    expect([received, code, a.warnings]).toEqual([["late"], 1001, []])
   })
 
   it("starts no command on a closing WebSocket, even if a slow one has used up closeTimeout", async () => {

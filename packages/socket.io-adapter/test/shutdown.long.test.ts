@@ -2,8 +2,8 @@ import { Child, node } from "@gc/harness/Child"
 import { type CloseOptions, type Cluster, join, type LogEntry } from "@gc/node"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { type EventEmitter, once } from "node:events"
-import { createServer } from "node:http"
-import type { AddressInfo } from "node:net"
+import { createServer, type ServerResponse } from "node:http"
+import { type AddressInfo, createConnection } from "node:net"
 import { setTimeout as sleep } from "node:timers/promises"
 import { Server } from "socket.io"
 import version2 from "socket.io-2"
@@ -135,6 +135,36 @@ describe.each([
     const { status } = await fetch(script, { method: "HEAD" }).finally(() => answer("printed"))
     expect([status, await result, await leaving, warnings]).toEqual([200, "printed", undefined, []])
   })
+
+  it("disconnects a polling client before it can move to another server, although a request is in progress", async () => {
+    const { cluster, http, io, port, warnings } = await start()
+    const disconnected = new Promise((resolve) => io.on("connection", (socket) => socket.on("disconnect", resolve)))
+    await connect(port, "/", "polling")
+    const arrived = new Promise<ServerResponse>((resolve) =>
+      http.on("request", ({ url }, response) => void (url === "/slow" && resolve(response)))
+    )
+    const answered = fetch(`http://127.0.0.1:${port}/slow`)
+    const response = await arrived
+    const leaving = cluster.leave()
+    expect(await disconnected).toBe("server shutting down")
+    response.end("done")
+    expect([await (await answered).text(), await leaving, warnings]).toEqual(["done", undefined, []])
+  })
+
+  it("doesn't wait long for a client that is asleep, and so never answers the close frame", async () => {
+    const { cluster, io, port, warnings } = await start()
+    const opened = once(io.engine, "connection")
+    const client = createConnection(port, "127.0.0.1")
+    onTestFinished(() => void client.destroy())
+    client.write(
+      "GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
+        `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${Buffer.alloc(16).toString("base64")}\r\n\r\n`
+    )
+    const [{ transport }] = await opened
+    await cluster.leave()
+    // Without gc's help, ws would only give up after 30 seconds.
+    expect([transport.socket.readyState, warnings]).toEqual([WebSocket.CLOSED, []])
+  }, 20_000)
 
   it("warns of a handler that doesn't end within closeTimeout, and waits no longer", async () => {
     const { cluster, io, port, warnings } = await start({ closeTimeout: 100 })

@@ -81,13 +81,13 @@ export class ClosingServer {
   }
 
   async #close(): Promise<void> {
-    const { background, closeTimeout, commands, drainDelay, draining } = this.#settings
+    const { background, closeTimeout, drainDelay, draining } = this.#settings
     if (!draining.aborted) await once(draining, "abort")
     this.#connections.stopReuse()
     if (this.#http.listening) await sleep(Math.min(drainDelay, maxDelay))
     this.#deadline = performance.now() + closeTimeout
-    // Such a client couldn't answer its command once the server has stopped listening.
-    const isPolled = this.#io?.hasPollingClients === true && commands.arePossible
+    // Once the server has stopped listening, such a client can't answer its command, and moves to another server before it is disconnected here.
+    const isPolled = this.#io?.hasPollingClients === true
     if (!isPolled) this.#connections.stopListening()
 
     const hasClients = this.#connections.hasUpgraded || this.#io?.hasClients === true
@@ -126,8 +126,8 @@ export class ClosingServer {
     const { closeTimeout, commands } = this.#settings
     // This also waits after the deadline, because the commands would otherwise start on WebSockets that are closing.
     await this.#until(() => !this.#connections.hasUpgraded, performance.now() + Math.min(disconnectTime, closeTimeout))
-    // A client that is asleep would never answer.
-    this.#connections.destroyUpgraded()
+    // Any other WebSocket gets all of `closeTimeout`, because its client may still be sending or receiving.
+    this.#io?.dropDisconnected()
     await nextTurn()
     commands.resume()
   }

@@ -97,14 +97,6 @@ export class ServerConnections {
     for (const [socket, { closer }] of this.#connections) if (!HttpServers.linkSockets.has(socket)) closer?.close()
   }
 
-  /** Destroys the WebSockets that have written everything, but whose clients haven't closed them. */
-  destroyUpgraded(): void {
-    for (const [socket, { closer }] of this.#connections) {
-      if (closer?.hasSentClose === true && socket.writableLength === 0 && !HttpServers.linkSockets.has(socket))
-        socket.destroy()
-    }
-  }
-
   endQuiet(): void {
     const now = performance.now()
     for (const [socket, { closer, requests, usedAt }] of this.#connections) {

@@ -19,10 +19,22 @@ interface Namespace {
   prependListener(event: "connect", listener: (socket: IoSocket) => void): unknown
 }
 
+/** A WebSocket of the `ws` package. */
+interface IoWebSocket {
+  readonly bufferedAmount: number
+  terminate(): void
+}
+
+interface Engine {
+  readonly clients: Readonly<Record<string, { readonly transport: { readonly socket?: IoWebSocket } }>>
+  readonly clientsCount: number
+  close(): unknown
+}
+
 /** The parts of socket.io's `Server` that gc uses. The app may pass a wrapper that only has `httpServer` and `close`. */
 export interface Io {
   readonly httpServer: { close(onClosed?: () => void): unknown }
-  readonly engine?: { readonly clientsCount: number; close(): unknown }
+  readonly engine?: Engine
   readonly _nsps: ReadonlyMap<string, Namespace>
   on?(event: "new_namespace", listener: (namespace: Namespace) => void): unknown
   close(): unknown
@@ -47,6 +59,8 @@ export class SocketIoServer {
   /** The promises that the handlers have returned, some of which may have settled. */
   #promises: Array<Promise<unknown>> = []
   #maxKept = leastKept
+  /** The WebSockets of the clients that `close` has disconnected. */
+  #disconnected: ReadonlyArray<IoWebSocket> = []
 
   constructor(io: Io) {
     this.#io = io
@@ -68,6 +82,7 @@ export class SocketIoServer {
   /** Call it once the HTTP server has stopped listening. `closeWebSockets` runs after the handlers that may say goodbye have begun. */
   async close(closeWebSockets: () => void): Promise<void> {
     const { engine, httpServer } = this.#io
+    this.#disconnected = Object.values(engine?.clients ?? {}).flatMap(({ transport }) => transport.socket ?? [])
     // These are the steps of `io.close()` that concern the clients.
     for (const { sockets } of this.#namespaces.values())
       sockets.forEach((socket) => socket._onclose("server shutting down"))
@@ -84,6 +99,11 @@ export class SocketIoServer {
     }
     // A client may have connected in the meantime, on a connection that was still open.
     await this.#awaitHandlers()
+  }
+
+  /** socket.io no longer reads from a client that it has disconnected, and one that is asleep would never close its WebSocket. */
+  dropDisconnected(): void {
+    for (const webSocket of this.#disconnected) if (webSocket.bufferedAmount === 0) webSocket.terminate()
   }
 
   async #awaitHandlers(): Promise<void> {

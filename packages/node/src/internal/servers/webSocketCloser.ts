@@ -38,8 +38,6 @@ const wsOf = (socket: Socket): { close(code: number): void } | undefined => {
 type Write = (chunk: string | Uint8Array, ...rest: Array<unknown>) => boolean
 
 export class WebSocketCloser {
-  /** Whether gc or the app has written a close frame. */
-  hasSentClose = false
   readonly #socket: Socket
   readonly #write: Write
   /** `other` is a connection that isn't a WebSocket, or one that the app has closed itself. */
@@ -78,7 +76,6 @@ export class WebSocketCloser {
   #closeIfDue(): void {
     if (!this.#isDue || !this.#socket.writable) return
     this.#state = "closed"
-    this.hasSentClose = true
     this.#write(goingAway)
     this.#socket.end()
   }
@@ -134,10 +131,7 @@ export class WebSocketCloser {
   }
 
   #followHeader(byte: number): void {
-    if (this.#header.push(byte) === 1 && (byte & 0x0f) === closeOpcode) {
-      this.#state = "other"
-      this.hasSentClose = true
-    }
+    if (this.#header.push(byte) === 1 && (byte & 0x0f) === closeOpcode) this.#state = "other"
     const size = bodySize(this.#header)
     if (size === undefined) return
     this.#header = []
