@@ -422,6 +422,20 @@ describe("closeOnShutdown", () => {
     expect(a.warnings).toEqual([expect.stringContaining("commands of a registry did not finish within closeTimeout")])
   })
 
+  it("closes WebSockets while the last requests are finishing, if its node holds no keys", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const accepted = once(new WebSocketServer({ server }), "connection")
+    const port = await listen(server)
+    const client = new WebSocket(`ws://127.0.0.1:${port}`)
+    const answered = fetch(`http://127.0.0.1:${port}`)
+    const [[socket], [, response]] = await Promise.all([accepted, once(server, "request"), once(client, "open")])
+    const leaving = a.leave()
+    const [code] = await once(socket, "close")
+    response.end("done")
+    expect([code, await (await answered).text(), await leaving, a.warnings]).toEqual([1001, "done", undefined, []])
+  })
+
   it("receives what a client sent before it saw the close frame, even if that takes seconds", async () => {
     const [a, server] = [await joinTest(settings("a")), http.createServer()]
     a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })

@@ -108,11 +108,12 @@ export class ClosingServer {
     await nextTurn()
   }
 
-  /** A server that `isListening` may never run out of requests, so it doesn't wait for those. */
+  /** It only waits for requests because they may send commands, and a server that `isListening` may never run out of them. */
   async #finishWork(isListening: boolean): Promise<void> {
     const { background, closeTimeout, commands } = this.#settings
+    const awaitsRequests = commands.arePossible && !isListening
     await Promise.all([
-      this.#until(() => isListening || !this.#connections.hasRequests, this.#deadline - closeTimeout / 2),
+      this.#until(() => !awaitsRequests || !this.#connections.hasRequests, this.#deadline - closeTimeout / 2),
       this.#wait(background.awaitCurrent, this.#deadline)
     ])
     if (await this.#wait(commands.finish, this.#lastDeadline)) return
