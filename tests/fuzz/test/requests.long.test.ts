@@ -65,11 +65,16 @@ describe("malformed, truncated and reset requests", () => {
 
     for (const [name, [generate, expected = ""]] of Object.entries(targets)) {
       let isAnswered = false
-      for (let round = 0; round < sized(10, 40) || !isAnswered; round++) {
+      const rounds = sized(10, 40)
+      for (let round = 0; round < rounds || !isAnswered; round++) {
+        // A busy machine can be too slow for every client of the usual rounds, so the clients of further ones wait longer and longer.
+        const further = Math.max(0, round + 1 - rounds)
+        expect(further, `the further rounds without an answer on the port "${name}"`).toBeLessThanOrEqual(12)
+        const moment = 30 + 250 * further
         const batch = await fc.sample(await generate(), { seed: seed * 1000 + round, numRuns: 40 })
         // While the process is paused, every reset arrives before it can answer.
-        if (round % 2 === 1) servers.signal("SIGSTOP")
-        const answers = await Promise.all(batch.map((attempt) => send(ports[name], attempt)))
+        if (round % 2 === 1 && further === 0) servers.signal("SIGSTOP")
+        const answers = await Promise.all(batch.map((attempt) => send(ports[name], attempt, moment)))
         servers.signal("SIGCONT")
         isAnswered ||= answers.some((answer) => answer.startsWith(expected))
         await expectRunning(`round ${round} on the port "${name}"`)

@@ -71,11 +71,11 @@ export const attempts = (paths: ReadonlyArray<string>, header = ""): fc.Arbitrar
   })
 }
 
-/** How long a client waits for an answer, in milliseconds. The silence of a server is no failure. */
-const moment = 30
-
-/** Makes an attempt, and resolves to the start of the answer once the connection has closed. */
-export const send = async (port: number, { ending, isPatient, pieces }: Attempt): Promise<string> => {
+/**
+ * Makes an attempt, and resolves to the start of the answer once the connection has closed. A patient client waits `moment`
+ * milliseconds for an answer. The silence of a server is no failure.
+ */
+export const send = async (port: number, { ending, isPatient, pieces }: Attempt, moment: number): Promise<string> => {
   let answer = ""
   const socket = connect({ port, host: "127.0.0.1", noDelay: true }).on("error", () => {})
   const closed = new Promise((resolve) => socket.once("close", resolve))
