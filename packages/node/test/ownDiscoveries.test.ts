@@ -46,6 +46,21 @@ describe("a registry plugin that the app writes", () => {
     assert.strictEqual(entries.size, 0)
   })
 
+  it("lists a leaving node until its work has finished, so that a new node finds it", async () => {
+    const discovery = { book: { token: "open sesame" } }
+    const a = await joinTest({ ...settings("a"), discovery, drainTimeout: "1 hour" } as Configuration, {
+      plugins: [book]
+    })
+    const work = Promise.withResolvers<void>()
+    a.waitUntil(work.promise)
+    const leaving = a.leave()
+    const b = await joined("b", discovery.book)
+    const names = b.members.map(({ name }) => name)
+    work.resolve()
+    await Promise.all([leaving, b.leave()])
+    assert.deepStrictEqual([names.toSorted(), entries.size], [["a@127.0.0.1", "b@127.0.0.1"], 0])
+  })
+
   it("has its options checked", async () => {
     const { code, message } = await failureOf(joined("a", { lease: "1 ms" }))
     assert.strictEqual(code, "ValuesInvalid")
