@@ -22,7 +22,13 @@ const run = (program: string, copies: number) => {
 describe("watchRejections", () => {
   it.each([
     ["has no listener", "await reject()", 1, 0],
-    ["keeps its listener", "process.on(event, handler); await reject(); await reject()", 0, 2],
+    ["keeps its listener", "process.on(event, handler); await reject(); await reject()", 0, 1],
+    [
+      "only exits if it finds no other listener after its report",
+      "process.on(event, () => setImmediate(() => process.listenerCount(event) === 1 && process.exit(3))); await reject()",
+      3,
+      1
+    ],
     [
       "prepends its listener",
       "process.on(event, handler); await 0; process.prependListener(event, handler); await reject()",

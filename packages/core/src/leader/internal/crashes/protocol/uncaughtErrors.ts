@@ -21,7 +21,6 @@ export class UncaughtErrors {
   #exception: Uncaught | undefined
   /** The first rejection, unless the app has survived it. */
   #rejection: Uncaught | undefined
-  #hasHadRejection = false
   /** An error in a process that is already stopping isn't the reason for its end. */
   #isStopping = false
 
@@ -29,9 +28,9 @@ export class UncaughtErrors {
     if (!this.#isStopping) this.#exception = { at: now }
   }
 
+  /** Only call this for the first rejection. */
   onRejection(now: number): void {
-    if (!this.#isStopping && !this.#hasHadRejection) this.#rejection = { at: now }
-    this.#hasHadRejection = true
+    if (!this.#isStopping) this.#rejection = { at: now }
   }
 
   onStopping(hasSignal: boolean, now: number): void {

@@ -23,10 +23,10 @@ describe("the error that counts as a crash", () => {
     ["is none without an error", [signal(10)], undefined],
     ["is the last exception", [exception(10), exception(20), signal(900)], 20],
     ["is no exception after the stop has begun", [leave(10), exception(20)], undefined],
-    ["is the first rejection", [rejection(10), rejection(20), leave(900)], 10],
+    ["is a rejection before the node leaves", [rejection(10), leave(900)], 10],
     ["is no rejection after the stop has begun", [leave(10), rejection(20)], undefined],
     ["is a rejection whose handler sends a signal", [rejection(10), signal(260)], 10],
-    ["is no rejection that the app survives until a signal", [rejection(10), rejection(260), signal(261)], undefined],
+    ["is no rejection that the app survives until a signal", [rejection(10), signal(261)], undefined],
     ["is a rejection after an exception", [exception(10), rejection(20)], 20],
     ["is an exception after a rejection", [rejection(10), exception(20)], 20]
   ])("%s", (_, events, at) => {
