@@ -103,7 +103,7 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  *   in a container. On Windows, Ctrl-Break (SIGBREAK) acts like Ctrl-C.
  * - Before that, the fibers that read a channel or a subscription get up to `drainTimeout` to finish their messages.
  * - A second signal exits immediately. The exit code is then 128 plus the number of the signal.
- * - SIGUSR2, which nodemon restarts with, ends the process immediately and runs no finalizers, unless your app has its own
+ * - SIGUSR2, which nodemon restarts with, ends the process within 200 ms and runs no finalizers, unless your app has its own
  *   handler for it. The other members still see your node leave.
  * - If the effect fails, for example because a port is in use, the error's message is logged and the process exits with
  *   code 1.

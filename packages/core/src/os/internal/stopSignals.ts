@@ -7,7 +7,7 @@ import { constants } from "node:os"
  * - `stop` begins a shutdown, whoever handles the signal. Only Windows has SIGBREAK, which is Ctrl-Break.
  * - `stopUnlessHandled` does so unless the app has a listener, which usually reloads its configuration. Windows reports a closed
  *   console window as SIGHUP.
- * - `restart` ends the process immediately, unless the app has a listener. nodemon sends SIGUSR2, and may start the next process
+ * - `restart` ends the process without a shutdown, unless the app has a listener. nodemon sends SIGUSR2, and may start the next process
  *   without waiting for this one.
  */
 export const signals = {

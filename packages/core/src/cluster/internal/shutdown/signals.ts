@@ -32,15 +32,20 @@ const onStop = asWatcher((signal: NodeJS.Signals) => {
   beginAll()
 })
 
-/** Frees the ports of the process at once. Its nodes say goodbye as it exits (see `leaveAtExit.ts`). */
+/**
+ * The milliseconds between the signal for a restart and the exit. A schedule needs them to tell its store that this is no crash, but
+ * the next process may already be starting, and needs the ports.
+ */
+const restartDelay = 150
+
+/** Frees the ports of the process without finishing its work. Its nodes say goodbye as it exits (see `leaveAtExit.ts`). */
 const onRestart = asWatcher((signal: NodeJS.Signals) => {
   if (handlerCount(signal) > 0) return void process.off(signal, onRestart)
   expectExit(true)
   beginAll()
   // This listener is the last one. Its signal ends the process faster than an exit, and tells the parent why it has ended.
   process.on("exit", () => process.off(signal, onRestart).kill(process.pid, signal))
-  // The TLS streams have finished their writes by then, and can take the goodbye.
-  setImmediate(() => process.exit(0))
+  setTimeout(() => process.exit(0), restartDelay)
 })
 
 const watched = allSignals.filter((signal) => signals[signal] !== "stopUnlessHandled")
