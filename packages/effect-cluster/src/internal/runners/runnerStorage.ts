@@ -8,6 +8,8 @@ import type * as Scope from "effect/Scope"
 import { warnOfFailures } from "../checks/failures.ts"
 import { warnOfLostLocks } from "../checks/lostLocks.ts"
 import { warnOfUnservedShards } from "../checks/unservedShards.ts"
+import { releaseAtExit } from "./releaseAtExit.ts"
+import { runnerAddressOf } from "./runnerAddress.ts"
 import { makeRunnerList } from "./runnerList.ts"
 import { makeShardLocks } from "./shardLocks.ts"
 
@@ -32,7 +34,9 @@ export const makeRunnerStorage = (
 > =>
   Effect.gen(function* () {
     const base = warnOfLostLocks(yield* warnOfFailures(yield* RunnerStorage))
-    const list = yield* makeRunnerList(yield* Cluster, base, areLocksRows, areAllShardsFree)
+    const cluster = yield* Cluster
+    if (areLocksRows) yield* releaseAtExit(base, runnerAddressOf(cluster.self))
+    const list = yield* makeRunnerList(cluster, base, areLocksRows, areAllShardsFree)
     const config = yield* ShardingConfig.ShardingConfig
     const locks = makeShardLocks(base, requestTimeout(config))
     const groups = [...ShardingConfig.shardGroupConfig(config).available]
