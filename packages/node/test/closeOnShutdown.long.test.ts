@@ -2,7 +2,6 @@ import * as CoreCluster from "@gc/core/Cluster"
 import * as Readiness from "@gc/core/Readiness"
 import * as Static from "@gc/discovery-static"
 import { needsIpv6 } from "@gc/harness/ipv6"
-import { seeds } from "@gc/harness/size"
 import type { CloseOptions, Cluster, HttpServer } from "@gc/node"
 import { make } from "@gc/node/effect"
 import * as Ws from "@gc/transport-ws"
@@ -18,8 +17,10 @@ import * as http from "node:http"
 import * as http2 from "node:http2"
 import * as https from "node:https"
 import { type AddressInfo, connect } from "node:net"
-import { buffer, text } from "node:stream/consumers"
+import { PassThrough } from "node:stream"
+import { text } from "node:stream/consumers"
 import { setTimeout as sleep } from "node:timers/promises"
+import * as tls from "node:tls"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { WebSocket, WebSocketServer } from "ws"
 import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
@@ -35,6 +36,20 @@ const listen = async (server: http.Server): Promise<number> => {
   onTestFinished(() => server.close().closeAllConnections())
   await once(server.listen(0, "127.0.0.1"), "listening")
   return (server.address() as AddressInfo).port
+}
+
+/** Opens a connection, and only sends its request once the server has stopped listening. Returns the response. */
+const askLate = async (server: http.Server, stop: () => Promise<unknown>): Promise<string> => {
+  const target = { host: "127.0.0.1", port: await listen(server), rejectUnauthorized: false }
+  const isSecure = server instanceof https.Server
+  server.on("request", (_, response) => response.end("done"))
+  const client = isSecure ? tls.connect(target) : connect(target)
+  const answer = text(client).catch(({ code }) => code)
+  await once(server, isSecure ? "secureConnection" : "connection")
+  const stopping = stop()
+  await expect.poll(() => server.listening, { interval: 5 }).toBe(false)
+  client.write("GET / HTTP/1.1\r\nHost: a\r\n\r\n")
+  return (await Promise.all([answer, stopping]))[0]
 }
 
 describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s", (scheme, { client, create }) => {
@@ -90,6 +105,12 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
     expect([reused, unanswered, a.warnings]).toEqual([0, 0, []])
   })
 
+  it("answers a connection whose first request is still on its way when the server closes", async () => {
+    const [a, server] = [await joinTest(settings("a")), create()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    expect(await askLate(server, () => a.leave())).toMatch(/Connection: close.*done$/s)
+  })
+
   it("tells the client of a request that began before the drain not to reuse its connection", async () => {
     const { a, begin, lastHeaders, server } = await start({ drainDelay: 0 })
     const { answer, response } = await begin()
@@ -134,7 +155,7 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
     const client = new WebSocket(`${scheme}://127.0.0.1:${port}`, { rejectUnauthorized: false })
     await once(client, "open")
     const [[code]] = await Promise.all([once(client, "close"), a.leave()])
-    expect([code, order, a.warnings]).toEqual([1001, ["disconnected", "leaving"], []])
+    expect([code, order, a.warnings]).toEqual([1012, ["disconnected", "leaving"], []])
   })
 
   it("cuts off what is left after closeTimeout, and only warns of requests that won't be repeated", async () => {
@@ -148,68 +169,25 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
   })
 })
 
-describe("closeOnShutdown with an upgrade that the app answers itself", () => {
-  const accept = (protocol: string) =>
-    `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${protocol}\r\n\r\n`
-  const goingAway = Buffer.from([0x88, 2, 0x03, 0xe9])
-
-  /** Writes `before`, stops the server and writes `after`. Returns all that the client receives. */
-  const receivedOf = async (before: ReadonlyArray<Buffer | string>, after: ReadonlyArray<Buffer | string> = []) => {
-    const a = await joinTest(settings("a"))
-    const server = http.createServer()
+describe("closeOnShutdown with an upgrade that ws doesn't serve", () => {
+  it("ends the connection, and neither replaces its write method nor adds anything", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
     a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
     const client = connect(await listen(server), "127.0.0.1")
     client.write("GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n")
     const [, socket] = await once(server, "upgrade")
-    for (const chunk of before) socket.resume().write(chunk)
-    const leaving = a.leave()
-    await expect.poll(() => server.listening).toBe(false)
-    // This pause is a part of the situation: gc wants to close the connection before the rest is written.
-    await sleep(30)
-    for (const chunk of after) socket.write(chunk)
-    return (await Promise.all([buffer(client), leaving]))[0]
-  }
-
-  const frameOf = (size: number): Buffer => {
-    const header = Buffer.alloc(size < 126 ? 2 : size < 65_536 ? 4 : 10)
-    header.set([0x82, size < 126 ? size : size < 65_536 ? 126 : 127])
-    if (size >= 126) header.writeUIntBE(size, header.length - (size < 65_536 ? 2 : 4), size < 65_536 ? 2 : 4)
-    return Buffer.concat([header, Buffer.alloc(size, 0x88)])
-  }
-
-  it.for(seeds(20, 300))(
-    "writes the close frame between two frames, however those are split, with seed %i",
-    async (seed) => {
-      let state = seed * 7_919
-      const below = (limit: number): number => (state = (state * 48_271) % 2_147_483_647) % limit
-      const sizes = Array.from({ length: 4 }, () => [0, 1, 125, 126, 65_535, 65_536][below(6)] as number)
-      const parts = [Buffer.from(accept("WebSocket")), ...sizes.map(frameOf)]
-      const ends = parts.map((_, index) => Buffer.concat(parts.slice(0, index + 1)).length)
-      const all = Buffer.concat(parts)
-      // Most cuts are near the start of a frame, where its header is.
-      const cutOf = () => Math.min((ends[below(4)] as number) + below(14) - 3, all.length)
-      const cuts = [0, ...Array.from({ length: 5 }, cutOf).toSorted((x, y) => x - y), all.length]
-      const chunks = cuts.slice(1).map((end, index) => all.subarray(cuts[index], end))
-      const stop = 1 + below(5)
-      const received = await receivedOf(chunks.slice(0, stop), chunks.slice(stop))
-      const length = received.length - goingAway.length
-      expect(ends.filter((end) => end >= (cuts[stop] as number))).toContain(length)
-      expect(received.equals(Buffer.concat([all.subarray(0, length), goingAway]))).toBe(true)
-    }
-  )
-
-  it("counts the bytes of a payload that is written as a string", async () => {
-    const chunks = [accept("websocket"), Buffer.from([0x81, 6]), "€", "€"]
-    const received = await receivedOf(chunks.slice(0, 3), chunks.slice(3))
-    expect(received).toEqual(Buffer.concat([...chunks.map((chunk) => Buffer.from(chunk)), goingAway]))
+    const accept = "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
+    socket.resume().write(accept)
+    const [received] = await Promise.all([text(client), a.leave()])
+    expect([received, Object.hasOwn(socket, "write"), a.warnings]).toEqual([accept, false, []])
   })
 
-  it.each([
-    ["another protocol", [accept("tcp")]],
-    ["a refused WebSocket", ["HTTP/1.1 426 Upgrade Required\r\nUpgrade: websocket\r\n\r\n"]],
-    ["a WebSocket that the app has closed", [accept("websocket"), Buffer.from([0x88, 0])]]
-  ])("adds nothing to %s", async (_, chunks) => {
-    expect(await receivedOf(chunks)).toEqual(Buffer.concat(chunks.map((chunk) => Buffer.from(chunk))))
+  it("passes on one that a test has injected without a connection, as Fastify's injectWS does", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server)
+    const [request, upgraded] = [{ headers: {} }, once(server, "upgrade")]
+    server.emit("upgrade", request, new PassThrough(), Buffer.alloc(0))
+    expect((await upgraded)[0]).toBe(request)
   })
 })
 
@@ -348,6 +326,16 @@ describe("closeOnShutdown", () => {
     expect(await answer).toBe("saved")
   })
 
+  it.each(Object.entries(kinds))(
+    "has a counterpart in Readiness.around, which answers a new connection of %s too",
+    async (_, { create }) => {
+      const server: http.Server = create()
+      const closing = Effect.addFinalizer(() => Effect.promise(() => once(server.close(), "close")))
+      const answer = aroundServer(Layer.effectDiscard(closing), (_cluster, stop) => askLate(server, stop))
+      expect(await answer).toMatch(/Connection: close.*done$/s)
+    }
+  )
+
   it("has a counterpart in Readiness.around, which lets a command finish, and a finalizer call a hold without a WebSocket", async () => {
     const heard: Array<string> = []
     let closeServer = async (): Promise<void> => {}
@@ -402,7 +390,20 @@ describe("closeOnShutdown", () => {
     a.waitUntil(once(client, "close"))
     work.resolve("x".repeat(5_000_000))
     const [[message], [code]] = await Promise.all([once(client, "message"), once(client, "close"), leaving])
-    expect([message.length, code, a.warnings]).toEqual([5_000_000, 1001, []])
+    expect([message.length, code, a.warnings]).toEqual([5_000_000, 1012, []])
+  })
+
+  it("gives the close listeners of a WebSocket time before the node leaves", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const order: Array<string> = []
+    new WebSocketServer({ server }).on("connection", (socket) =>
+      socket.on("close", () => void sleep(300).then(() => order.push("saved")))
+    )
+    a.on("leaving", () => order.push("leaving"))
+    await once(new WebSocket(`ws://127.0.0.1:${await listen(server)}`), "open")
+    await a.leave()
+    expect([order, a.warnings]).toEqual([["saved", "leaving"], []])
   })
 
   it("warns when it closes a WebSocket whose command has outlasted closeTimeout", async () => {
@@ -433,7 +434,7 @@ describe("closeOnShutdown", () => {
     const leaving = a.leave()
     const [code] = await once(socket, "close")
     response.end("done")
-    expect([code, await (await answered).text(), await leaving, a.warnings]).toEqual([1001, "done", undefined, []])
+    expect([code, await (await answered).text(), await leaving, a.warnings]).toEqual([1012, "done", undefined, []])
   })
 
   it("receives what a client sent before it saw the close frame, even if that takes seconds", async () => {
@@ -441,16 +442,18 @@ describe("closeOnShutdown", () => {
     a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
     const accepted = once(new WebSocketServer({ server }), "connection")
     const client = new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
-    const [[socket]] = await Promise.all([accepted, once(client, "open")])
+    const [[socket, request]] = await Promise.all([accepted, once(client, "open")])
     const received: Array<string> = []
     socket.on("message", (message: Buffer) => received.push(message.toString()))
     client.pause()
     const leaving = a.leave()
     await sleep(1_500)
+    // With compression, a client drops its unsent messages if the server ends the connection.
+    expect(request.socket.writableEnded).toBe(false)
     client.send("late")
     client.resume()
     const [[code]] = await Promise.all([once(client, "close"), leaving])
-    expect([received, code, a.warnings]).toEqual([["late"], 1001, []])
+    expect([received, code, a.warnings]).toEqual([["late"], 1012, []])
   })
 
   it("starts no command on a closing WebSocket, even if a slow one has used up closeTimeout", async () => {

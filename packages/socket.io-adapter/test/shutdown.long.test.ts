@@ -71,21 +71,40 @@ describe.each([
     expect([closes, warnings]).toEqual([1, []])
   })
 
-  it("waits for a handler that began before the shutdown, among many that have ended", async () => {
+  it("waits for the handlers of clients that the app disconnects as the drain begins", async () => {
     const { cluster, io, port } = await start()
-    const gate = Promise.withResolvers<void>()
     let isSaved = false
-    io.on("connection", (socket) => {
-      socket.on("disconnect", () => gate.promise.then(() => sleep(100)).then(() => (isSaved = true)))
-      socket.setMaxListeners(0)
-      for (let count = 0; count < 200; count++) socket.on("disconnect", async () => {})
-    })
+    io.on("connection", (socket) => socket.on("disconnect", () => sleep(1_500).then(() => (isSaved = true))))
     await connect(port)
-    io.local.disconnectSockets(true)
-    const leaving = cluster.leave()
-    gate.resolve()
-    await leaving
+    cluster.draining.addEventListener("abort", () => io.local.disconnectSockets(true))
+    await cluster.leave()
     expect(isSaved).toBe(true)
+  })
+
+  it.each(["websocket", "polling"])(
+    "finishes the handler of any event, and acknowledges it to a client with the transport %s",
+    async (transport) => {
+      const { cluster, io, port, warnings } = await start({ drainDelay: 1_000 })
+      io.on("connection", (socket) => socket.on("transfer", (answer) => sleep(1_200).then(() => answer("credited"))))
+      const { socket } = await connect(port, "/", transport)
+      const leaving = cluster.leave()
+      const answer = socket.timeout(20_000).emitWithAck("transfer")
+      expect([await answer, await leaving, warnings]).toEqual(["credited", undefined, []])
+    }
+  )
+
+  it("wraps each handler once, even if tracing wraps those of on, and still removes those of once", async () => {
+    const { cluster, io, port } = await start({ drainDelay: 1_000 })
+    const accepted = new Promise<EventEmitter>((resolve) => io.on("connection", resolve))
+    const [{ socket: client }, socket] = await Promise.all([connect(port), accepted])
+    let spans = 0
+    socket.once("ask", () => {})
+    socket.on = (event, handler) => socket.addListener(event, (...values) => (spans++, handler(...values)))
+    socket.on("ask", (answer) => answer())
+    const leaving = cluster.leave()
+    await Promise.all([client.emitWithAck("ask"), client.emitWithAck("ask")])
+    expect([spans, socket.listenerCount("ask")]).toEqual([2, 1])
+    await leaving
   })
 
   it("leaves off, listeners and this as they are", async () => {
@@ -173,9 +192,7 @@ describe.each([
     io.on("connection", (socket) => socket.on("disconnect", () => gate.promise))
     await connect(port)
     await cluster.leave()
-    expect(warnings).toEqual([
-      expect.stringContaining("socket.io's disconnect handlers that did not finish within closeTimeout")
-    ])
+    expect(warnings).toEqual([expect.stringContaining("socket.io's handlers that did not finish within closeTimeout")])
   })
 })
 
@@ -195,10 +212,11 @@ it("closeOnShutdown closes a server of socket.io 2", async () => {
   expect([http.listening, warnings]).toEqual([false, []])
 })
 
-it("a disconnect handler's rejection is only reported if the app hasn't handled it", async () => {
+it("a handler's rejection in a shutdown is logged, and the other handlers finish", async () => {
   const child = new Child(node(new URL("support/rejecting.mjs", import.meta.url)))
   onTestFinished(async () => void (await child.kill()))
   await connect(Number((await child.matched(/^port (\d+)\n/m))[1]))
   await child.stop("SIGTERM", 30_000)
-  expect(child.lines.slice(1).toSorted()).toEqual(["caught handled", "unhandled forgotten"])
+  expect((await child.ended).signal).toBe("SIGTERM")
+  expect(child.lines.slice(1)).toEqual(["a handler of socket.io has failed Error: the pool is exhausted", "saved"])
 })

@@ -24,7 +24,9 @@ const servers: ReadonlyArray<[string, Runtime]> = [
   ...[...plain, "express", "fastify", "hono", "nest", "socket.io", "effect"].map(
     (kind) => [kind, "node"] as [string, Runtime]
   ),
-  ...(["bun", "deno"] as const).flatMap((runtime) => plain.map((kind) => [kind, runtime] as [string, Runtime]))
+  ...(["bun", "deno"] as const).flatMap((runtime) =>
+    [...plain, "socket.io"].map((kind) => [kind, runtime] as [string, Runtime])
+  )
 ]
 
 /** Starts an app, and the node whose answers its work waits for. */
@@ -77,7 +79,7 @@ describe("a shutdown", () => {
     }
     // HTTP/2 without TLS has no upgrades.
     const hasDevice = kind !== "h2c"
-    const closeCode = hasDevice ? runDevice(kind, port, step) : undefined
+    const device = hasDevice ? runDevice(kind, port, step) : undefined
     const command = hasDevice ? keys.call("device", "command").catch(({ code }) => code) : undefined
     const request = ask("request").then(text)
     const stream = ask("stream").then(text)
@@ -90,6 +92,8 @@ describe("a shutdown", () => {
 
     child.signal("SIGTERM")
     await child.said("draining")
+    const acknowledgement = device?.emit?.("event")
+    if (acknowledgement !== undefined) await begun("event")
     await sleep(overrun)
     if (hasDevice) await finish("command")
     // Effect's server only closes after the holds have ended, and those first wait for the requests.
@@ -104,13 +108,15 @@ describe("a shutdown", () => {
       download: (await buffer(download)).length
     }
     await vi.waitUntil(() => isRefused(port), patience)
-    for (const name of ["background", "saved", ...(hasDevice ? ["offline"] : [])]) await finish(name)
+    const events = acknowledgement === undefined ? [] : ["event"]
+    for (const name of ["background", "saved", ...events, ...(hasDevice ? ["offline"] : [])]) await finish(name)
     const { code, signal, stderr, stdout } = await child.endWithin(patience.timeout)
     await vi.waitUntil(() => ends.length > 0, patience)
 
     expect({
       ...results,
-      closeCode: await closeCode,
+      acknowledgement: await acknowledgement,
+      closeCode: await device?.closeCode,
       hasGoaway,
       end: [signal ?? code, ...ends],
       warnings: `${stdout}${stderr}`.match(/^(?!.*the event loop).*(WARN|ERROR).*$/gim) ?? []
@@ -120,7 +126,8 @@ describe("a shutdown", () => {
       stream: "first done",
       upload: "first last",
       download: 20_000_000,
-      closeCode: hasDevice ? 1001 : undefined,
+      acknowledgement: kind === "socket.io" ? "done" : undefined,
+      closeCode: hasDevice ? (kind === "effect" ? 1001 : 1012) : undefined,
       hasGoaway: kind === "http2" || kind === "h2c",
       end: [kind === "effect" ? 0 : "SIGTERM", "left"],
       warnings: []

@@ -9,7 +9,9 @@ import { closeTimeout, download, kind, options, seed, tcp } from "./work.mjs"
 const cluster = await join({ ...options, transport: { tcp }, discovery: { static: { nodes: [seed] } } })
 const keys = await cluster.registry("keys")
 const step = (name) => keys.call("test", name)
-const closeOnShutdown = (server) => cluster.closeOnShutdown(server, { drainDelay: 100, closeTimeout })
+// The test has to emit an event of socket.io during the delay, even on a busy machine.
+const drainDelay = kind === "socket.io" ? 2_000 : 100
+const closeOnShutdown = (server) => cluster.closeOnShutdown(server, { drainDelay, closeTimeout })
 cluster.draining.addEventListener("abort", () => console.log("draining"))
 
 /** Each route gets the body of its request, and returns a string, a buffer or a stream. */
@@ -117,6 +119,7 @@ const servers = {
     closeOnShutdown(io)
     io.on("connection", (socket) => {
       const held = keys.hold("device", (command) => socket.emitWithAck("command", command))
+      socket.on("event", async (acknowledge) => acknowledge(await step("event")))
       socket.on("disconnect", async () => (held.end(), await step("offline")))
     })
     await once(server.listen(tcp), "listening")

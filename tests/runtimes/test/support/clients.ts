@@ -41,21 +41,29 @@ export const clientOf = (kind: string, port: number, onGoaway: () => void): ((ro
   }
 }
 
-/** Connects a device, which answers its commands with `obey`. Resolves to the code with which its WebSocket is closed. */
-export const runDevice = (kind: string, port: number, obey: (command: string) => Promise<string>): Promise<number> =>
-  new Promise((resolve, reject) => {
-    if (kind === "socket.io") {
-      const socket = io(`http://${host}:${port}`, { reconnection: false, transports: ["websocket"] })
-      onTestFinished(() => void socket.close())
-      socket.on("command", (command, answer) => void obey(command).then(answer))
-      socket.on("disconnect", (_, details) => resolve(Object(details).context?.code)).on("connect_error", reject)
-    } else {
-      const socket = new WebSocket(`${kind === "https" || kind === "http2" ? "wss" : "ws"}://${host}:${port}`, tls)
-      onTestFinished(() => socket.terminate())
-      socket.on("message", (command: Buffer) => void obey(String(command)).then((answer) => socket.send(answer)))
-      socket.on("close", resolve).on("error", reject)
-    }
-  })
+export interface Device {
+  /** The code with which its WebSocket is closed. */
+  readonly closeCode: Promise<number>
+  /** Emits an event of socket.io, and returns its acknowledgement, or the reason why there is none. */
+  readonly emit?: (event: string) => Promise<string>
+}
+
+/** Connects a device, which answers its commands with `obey`. */
+export const runDevice = (kind: string, port: number, obey: (command: string) => Promise<string>): Device => {
+  const { promise: closeCode, reject, resolve } = Promise.withResolvers<number>()
+  if (kind === "socket.io") {
+    const socket = io(`http://${host}:${port}`, { reconnection: false, transports: ["websocket"] })
+    onTestFinished(() => void socket.close())
+    socket.on("command", (command, answer) => void obey(command).then(answer))
+    socket.on("disconnect", (_, details) => resolve(Object(details).context?.code)).on("connect_error", reject)
+    return { closeCode, emit: (event) => socket.emitWithAck(event).catch(String) }
+  }
+  const socket = new WebSocket(`${kind === "https" || kind === "http2" ? "wss" : "ws"}://${host}:${port}`, tls)
+  onTestFinished(() => socket.terminate())
+  socket.on("message", (command: Buffer) => void obey(String(command)).then((answer) => socket.send(answer)))
+  socket.on("close", resolve).on("error", reject)
+  return { closeCode }
+}
 
 export const isRefused = (port: number): Promise<boolean> =>
   new Promise((resolve) => {
