@@ -6,7 +6,7 @@ module.exports = {
       interpreter: "node",
       instances: 4,
       exec_mode: "cluster",
-      kill_timeout: 15_000,
+      kill_timeout: 30_000,
       env: {
         GC_CLUSTER: "orders",
         GC_TRANSPORT_TCP_HOST: "127.0.0.1",

@@ -62,7 +62,7 @@ Resources:
       ContainerDefinitions:
         - Name: web
           Image: !Ref Image
-          StopTimeout: 15
+          StopTimeout: 30
           PortMappings: [{ ContainerPort: 4370 }]
           Environment:
             - { Name: GC_CLUSTER, Value: orders }

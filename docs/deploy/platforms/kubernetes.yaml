@@ -26,7 +26,7 @@ spec:
       labels:
         app: orders
     spec:
-      terminationGracePeriodSeconds: 15
+      terminationGracePeriodSeconds: 30
       containers:
         - name: web
           image: registry.example.com/orders:1

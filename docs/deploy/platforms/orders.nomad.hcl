@@ -20,7 +20,7 @@ job "orders" {
 
     task "web" {
       driver       = "docker"
-      kill_timeout = "15s"
+      kill_timeout = "30s"
 
       config {
         image = "registry.example.com/orders:1"

@@ -16,7 +16,7 @@ services:
     networks: [nodes]
     # Without an init, Node.js runs as PID 1, and ignores a SIGTERM that arrives while your app is still loading.
     init: true
-    stop_grace_period: 15s
+    stop_grace_period: 30s
     deploy:
       replicas: 3
       update_config:

@@ -6,7 +6,7 @@ const secondsIn = (text: string, pattern: RegExp): number =>
   Number(pattern.exec(text)?.[1] ?? assert.fail(`nothing matches ${pattern}`))
 
 const page = readFileSync(new URL("../../../docs/deploy/platforms.md", import.meta.url), "utf8")
-const leaveTimeout = secondsIn(page, /plus 7 seconds, which\s+is (\d+) seconds by default/)
+const longestShutdown = secondsIn(page, /takes \*\*up to (\d+) seconds/)
 
 describe("the grace period", () => {
   it.each<readonly [file: string, setting: RegExp]>([
@@ -19,11 +19,11 @@ describe("the grace period", () => {
     ["orders.nomad.hcl", /kill_timeout = "(\d+)s"/],
     ["orders.service", /TimeoutStopSec=(\d+)/],
     ["ecosystem.config.cjs", /kill_timeout: (\d+)_000/]
-  ])("in %s is longer than a node may take to leave", (file, setting) => {
-    assert.isAbove(secondsIn(fileOf(file), setting), leaveTimeout)
+  ])("in %s is longer than a shutdown may take", (file, setting) => {
+    assert.isAbove(secondsIn(fileOf(file), setting), longestShutdown)
   })
 
-  it("on Railway is longer than a node may take to leave", () => {
-    assert.isAbove(Number(variablesOf("Railway")["RAILWAY_DEPLOYMENT_DRAINING_SECONDS"]), leaveTimeout)
+  it("on Railway is longer than a shutdown may take", () => {
+    assert.isAbove(Number(variablesOf("Railway")["RAILWAY_DEPLOYMENT_DRAINING_SECONDS"]), longestShutdown)
   })
 })
