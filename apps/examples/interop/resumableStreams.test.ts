@@ -1,5 +1,5 @@
 /** Follows the recipe for a resumable stream from packed packages, behind the manual's nginx and in Chromium. */
-import { assert, it } from "@effect/vitest"
+import { assert, expect, it } from "@effect/vitest"
 import { Effect, Fiber } from "effect"
 import { execFileSync } from "node:child_process"
 import { chromium, type Page } from "playwright-core"
@@ -10,13 +10,31 @@ import { install } from "./support/packed.ts"
 
 const recipe = "docs/recipes/resumable-streams.md"
 
-/** A generation takes 5 seconds, which is still longer than a server drains. */
+/**
+ * A generation takes 5 seconds, which is still longer than a server drains. One that is started with `?pause` stops after 50 tokens,
+ * until its server reads a line.
+ */
 const files = {
-  "generations.mjs": edited(filesOf(recipe)["generations.mjs"] ?? "", [["sleep(100,", "sleep(50,"]]),
+  "generations.mjs": edited(filesOf(recipe)["generations.mjs"] ?? "", [
+    ["model(signal) {", "model(signal, isPaused) {"],
+    [
+      "yield await sleep(100,",
+      'if (isPaused && count === 51) await once(process.stdin, "data")\nyield await sleep(50,'
+    ],
+    ["generate(id) {", "generate(id, isPaused) {"],
+    ["model(stopped.signal)", "model(stopped.signal, isPaused)"],
+    ['"/runs", (_, response)', '"/runs", ({ query }, response)'],
+    ["waitUntil(generate(id))", 'waitUntil(generate(id, "pause" in query))']
+  ]),
   "public/index.html": codeOf(recipe, "html").join("")
 }
 
 const textUpTo = (count: number) => Array.from({ length: count }, (_, index) => `${index + 1} `).join("")
+
+const startPausedRun = async (port: number): Promise<string> => {
+  const response = await fetch(`http://127.0.0.1:${port}/runs?pause`, { method: "POST" })
+  return String(await response.json())
+}
 
 const outcomeOf = async (tab: Page) => {
   await tab.waitForFunction('state.textContent !== ""')
@@ -88,7 +106,6 @@ it.live(
       }
       deploy.isOver = true
       yield* Fiber.join(users)
-      assert.isAbove(resumed, 0)
       assert.isTrue(runs.some(({ count }) => count < 100))
 
       const tab = yield* Effect.promise(openTab)
@@ -98,12 +115,51 @@ it.live(
           await tab.goto(url)
           assert.deepStrictEqual(await outcomeOf(tab), ["finished", textUpTo(count)])
         }
-        const id = await (await fetch(`http://127.0.0.1:${ports[0]}/runs`, { method: "POST" })).json()
+      })
+
+      // Only the first server generates from now on. The tab's server is killed, and the tab continues on its replacement.
+      const [holder, reader] = [ports[0]!, ports[1]!]
+      const follow = (origin: string) =>
+        Effect.promise(async () => {
+          const id = await startPausedRun(holder)
+          await tab.goto("about:blank")
+          await tab.goto(`${origin}#${id}`)
+          await tab.waitForFunction("text.childNodes.length === 50")
+          return id
+        })
+      yield* follow(`http://127.0.0.1:${reader}/`)
+      yield* Effect.promise(() => servers[1]!.child.kill())
+      yield* startServer(reader)
+      servers[0]!.child.type("proceed")
+      assert.deepStrictEqual(yield* Effect.promise(() => outcomeOf(tab)), ["finished", textUpTo(100)])
+      assert.isAbove(resumed, 0)
+
+      // The holder is killed. A client with `fetch` must not take either response for a complete answer.
+      const id = yield* follow(site)
+      yield* Effect.promise(async () => {
+        const begun = await fetch(`http://127.0.0.1:${reader}/runs/${id}`)
         await servers[0]!.child.kill()
-        await tab.goto("about:blank")
-        await tab.goto(`${site}#${String(id)}`)
-        assert.deepStrictEqual(await outcomeOf(tab), ["lost", ""])
+        await expect(begun.text()).rejects.toThrow("terminated")
+        assert.deepStrictEqual(await outcomeOf(tab), ["lost", textUpTo(50)])
+        await expect((await fetch(`${site}runs/${id}`)).text()).rejects.toThrow("terminated")
       })
     }),
-  600_000
+  { concurrent: true, timeout: 600_000 }
+)
+
+it.live(
+  "the recipe for a resumable stream finishes a response although its server is stopping, and the model is quiet for over 30 seconds",
+  () =>
+    Effect.gen(function* () {
+      const app = { name: "plain Node", main: "generations.mjs", files }
+      const { ports, startServer } = yield* startSite(app, manualConfiguration)
+      const [holder, reader] = yield* Effect.forEach(ports.slice(0, 2), startServer)
+      const id = yield* Effect.promise(() => startPausedRun(ports[0]!))
+      const response = yield* Effect.promise(() => fetch(`http://127.0.0.1:${ports[1]}/runs/${id}`))
+      reader!.child.signal("SIGTERM")
+      yield* Effect.sleep("36 seconds")
+      holder!.child.type("proceed")
+      assert.include(yield* Effect.promise(() => response.text()), 'data: "100 "\n\nevent: end\ndata: finished')
+    }),
+  { concurrent: true, timeout: 600_000 }
 )

@@ -59,7 +59,7 @@ async function generate(id) {
 
 async function* tokensOf(id, after, signal) {
   try {
-    const options = { wait: false, signal }
+    const options = { wait: false, timeout: Infinity, signal }
     if (!select.get(id)) return yield* runs.stream(id, { after }, options)
   } catch (error) {
     if (error.code !== "notHeld" || !select.get(id)) throw error
@@ -91,7 +91,7 @@ app.post("/runs/:id/stop", async ({ params }, response) => {
 app.get("/runs/:id", async ({ headers, params }, response) => {
   if (response.closed) return
   const closed = new AbortController()
-  const signal = AbortSignal.any([closed.signal, cluster.draining])
+  const { signal } = closed
   response.on("close", () => closed.abort())
   response.writeHead(200, {
     "content-type": "text/event-stream",
@@ -106,12 +106,14 @@ app.get("/runs/:id", async ({ headers, params }, response) => {
       const chunk = `id: ${++position}\ndata: ${JSON.stringify(token)}\n\n`
       if (!response.write(chunk)) await once(response, "drain", { signal })
     }
-    response.write("event: end\ndata: finished\n\n")
+    response.end("event: end\ndata: finished\n\n")
   } catch (error) {
-    if (error.code === "notHeld") response.write("event: end\ndata: lost\n\n")
-    else if (!signal.aborted) console.warn(error.message)
+    if (signal.aborted) return
+    const isLost = error.code === "notHeld"
+    if (!isLost) console.warn(error.message)
+    const last = isLost ? "event: end\ndata: lost\n\n" : ": interrupted\n\n"
+    response.write(last, () => response.destroy())
   }
-  response.end()
 })
 
 app.get("/ready", (_, response) =>
