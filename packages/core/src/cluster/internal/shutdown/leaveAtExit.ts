@@ -15,7 +15,9 @@ import { prepareReceipts } from "./receipts.ts"
  */
 const orderlyCodes: ReadonlySet<number> = new Set([0, 129, 130, 143])
 
-const fix = "await leave() before the process exits, for example in the shutdown hook of your framework"
+const fix =
+  "await leave() before the process exits; if your framework ends the process, make it wait for that work, " +
+  "with a shutdown hook or with after() in Next.js, or turn off its signal handler"
 
 const leavers = new Set<(isOrderly: boolean) => void>()
 
