@@ -47,7 +47,10 @@ export interface Listener {
  * @since 0.7.0
  */
 export interface ShutdownSteps {
-  /** Runs at the first sign that the node has to stop, such as SIGTERM. Your app may go on running for a while. */
+  /**
+   * Runs at the first sign that the node has to stop, such as SIGTERM. Your app may go on running for a while. It doesn't run if the
+   * extension closes first, as it does when the testkit stops a node.
+   */
   readonly onStopping?: () => void
   /** Finishes the work in progress, alongside the node's calls and readers. It gets what is left of `drainTimeout`. */
   readonly finish?: Effect.Effect<void>
@@ -68,7 +71,10 @@ export interface Extension {
   readonly maxMessageSize: number
   /** The services with which the node was built, such as its clock. Pass them to the metrics of `NodeMetric`. */
   readonly context: Context.Context<never>
-  /** Returns the node's time in milliseconds. It never goes back, and follows the virtual time of a test. */
+  /**
+   * Returns the node's time in milliseconds. It never goes back, and follows the virtual time of a test. It starts from the wall
+   * clock but ignores later corrections, so the times of two nodes can differ.
+   */
   readonly now: () => number
   /** Returns whether the extension is open, and its node hasn't left. */
   readonly isOpen: () => boolean
