@@ -9,7 +9,8 @@ const alone = [
   "tests/processes/interop/nemesis.test.ts",
   "packages/discovery-postgres/interop/many.test.ts",
   "packages/discovery-redis/interop/many.test.ts",
-  // This also builds the packages, which another test would do at the same time.
+  // These also build the packages, which another test would do at the same time.
+  "apps/examples/interop/aiSdk.test.ts",
   "apps/examples/interop/packed.test.ts",
   ...sized(
     [],

@@ -17,6 +17,10 @@ export interface App {
   readonly files: Readonly<Record<string, string>>
   /** Its `node_modules` folder. Default: that of the examples, which has the sources of gc. */
   readonly modules?: string
+  /** Its arguments. Default: its port. */
+  readonly args?: ReadonlyArray<string>
+  /** Its own environment variables. */
+  readonly env?: Readonly<Record<string, string>>
 }
 
 /** Returns the files that a page tells its reader to save. */
@@ -40,7 +44,7 @@ const surround = (configuration: string): string => `daemon off; master_process 
   }`
 
 /** Returns the status of a GET, or 0 if it has no answer. */
-const statusOf = (port: number, path: string): Effect.Effect<number> =>
+export const statusOf = (port: number, path: string): Effect.Effect<number> =>
   Effect.promise((signal) =>
     fetch(`http://127.0.0.1:${port}${path}`, { signal }).then(
       async (response) => (await response.arrayBuffer(), response.status),
@@ -49,7 +53,8 @@ const statusOf = (port: number, path: string): Effect.Effect<number> =>
   )
 
 /** Starts nginx in front of three ports. `startServer` runs the app on one of them, and waits until it is ready. */
-export const startSite = Effect.fnUntraced(function* ({ files, main, modules }: App, configuration: string) {
+export const startSite = Effect.fnUntraced(function* (app: App, configuration: string) {
+  const { files, main, modules } = app
   const epmd = yield* Effect.orDie(Daemon.serve({ host: "127.0.0.1", port: 0 }))
   const [port = 0, ...ports] = yield* Effect.promise(() => freePorts(4))
   const onOurPorts = configuration
@@ -64,7 +69,8 @@ export const startSite = Effect.fnUntraced(function* ({ files, main, modules }: 
 
   const env = { ...sharedCookie, HOME: cwd, ERL_EPMD_PORT: String(epmd.port), GC_TRANSPORT_TCP_HOST: "127.0.0.1" }
   const startServer = Effect.fnUntraced(function* (own: number) {
-    const server = yield* start(node(main, String(own)), { cwd, env: { ...env, PORT: String(own) } })
+    const command = node(main, ...(app.args ?? [String(own)]))
+    const server = yield* start(command, { cwd, env: { ...env, ...app.env, PORT: String(own) } })
     const isReady = () => Effect.map(statusOf(own, "/ready"), (status) => status === 200)
     yield* waitFor("the server is ready", isReady, () => server.child.stdout + server.child.stderr)
     return server
