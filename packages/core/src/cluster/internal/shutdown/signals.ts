@@ -36,7 +36,7 @@ const onStop = asWatcher((signal: NodeJS.Signals) => {
  * The milliseconds between the signal for a restart and the exit. A schedule needs them to tell its store that this is no crash, but
  * the next process may already be starting, and needs the ports.
  */
-const restartDelay = 150
+const restartDelay = 100
 
 /** Frees the ports of the process without finishing its work. Its nodes say goodbye as it exits (see `leaveAtExit.ts`). */
 const onRestart = asWatcher((signal: NodeJS.Signals) => {
