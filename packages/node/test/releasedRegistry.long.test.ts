@@ -3,7 +3,7 @@ import { asReleased, unpackReleased } from "@gc/harness/lastRelease"
 import { expect, it, onTestFinished, vi } from "vitest"
 import { joinTest, settings } from "./support/nodes.ts"
 
-it("a registry calls the last release, but neither streams from it nor takes its silence for a miss", async () => {
+it("a registry calls a key of the last release, and asks that node whether it holds another", async () => {
   await unpackReleased()
   const a = await joinTest(settings("a"))
   const [devices, other] = [await a.registry("devices"), await a.registry("other")]
@@ -14,16 +14,7 @@ it("a registry calls the last release, but neither streams from it nor takes its
   await vi.waitUntil(() => devices.holderOf("lamp"), { timeout: 120_000 })
 
   expect(await devices.call("lamp", "on", { wait: false })).toBe("on")
-  const older = expect.stringContaining("older release")
-  await expect(devices.stream("lamp", "on").next()).rejects.toMatchObject({ code: "notSent", message: older })
-  await expect(devices.call("fan", "on", { wait: false, timeout: 500 })).rejects.toMatchObject({
-    code: "timeout",
-    message: older
-  })
+  await expect(devices.call("fan", "on", { wait: false })).rejects.toMatchObject({ code: "notHeld" })
   await expect(other.call("fan", "on", { wait: false })).rejects.toMatchObject({ code: "notHeld" })
   expect(child.stderr).toBe("")
-
-  const miss = devices.call("fan", "on", { wait: false })
-  child.signal("SIGTERM")
-  await expect(miss).rejects.toMatchObject({ code: "notHeld" })
 })

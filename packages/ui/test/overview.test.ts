@@ -407,6 +407,7 @@ describe("a node that was gone before the server began to watch", () => {
     sources: [],
     state: "waiting",
     since: 1_000,
+    isMissed: true,
     ended: "down"
   } as const
 
@@ -443,8 +444,8 @@ describe("a node that was gone before the server began to watch", () => {
   })
 
   it.each([
-    ["has left", { ended: "left" }, now],
-    ["has been replaced", { isReplaced: true }, now],
+    ["has left", { ended: "left", isMissed: false }, now],
+    ["has been replaced", { isReplaced: true, isMissed: false }, now],
     ["went down long ago", {}, 700_000]
   ] as const)("isn't shown if no source lists it, and it %s", (_, more, at) => {
     const overview = meshOf("a")

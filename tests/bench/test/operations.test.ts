@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest"
-import { boundOf } from "../src/operations/bounds.ts"
 import { decide } from "../src/operations/decision.ts"
 import type { Verdict } from "../src/section.ts"
 
@@ -39,14 +38,5 @@ describe("the verdict about an operation", () => {
 
   it("is never met if the rounds have no ratio", () => {
     expect(decide([Number.NaN, Number.NaN], bound)).toBe("undecided")
-  })
-})
-
-describe("the bound of an operation", () => {
-  it("only allows for an accepted cost in the comparison with the version that lacked it", () => {
-    const operation = "Effect: a hit in a full cache"
-    expect(boundOf(operation, "0.6.0")).toMatchObject({ reason: expect.stringContaining("copy") })
-    expect(boundOf(operation, "0.7.0")).toStrictEqual({ ratio: bound })
-    expect(boundOf("Effect: a call to a remote entity", "0.6.0")).toStrictEqual({ ratio: bound })
   })
 })

@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 
-export const lastRelease = { version: "0.6.0", commit: "5d1cd841c179bdd237d816798cdd3d798bb3ae85" } as const
+export const lastRelease = { version: "0.7.0", commit: "e17328eb7d3b10d4973a2d8b377e597a39271f1f" } as const
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 const cache = fileURLToPath(new URL("../.released/", import.meta.url))

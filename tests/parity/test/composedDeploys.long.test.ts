@@ -44,8 +44,7 @@ const planOf = (seed: number) => {
     return { ...way, name: `web${index}`, form: forms[below(forms.length)], delay: below(1_200) }
   })
   const pause = below(2) * below(150)
-  // The last release has no `waitUntil`.
-  pieces.push(...some(isReleased ? ["devices"] : ["devices", "background"]))
+  pieces.push(...some(["devices", "background"]))
   return { pieces, pace, processes, stopped: 1 + (seed % 3), pause }
 }
 

@@ -103,9 +103,7 @@ export const decodeFrame = (text: string): Request | Answer | undefined => {
   if (!isNumber(number) || !isNumber(after) || !isNumber(at) || typeof ids !== "string") return undefined
   if (kind === 0 && typeof fifth === "string" && Array.isArray(sixth) && sixth.every(isItem))
     return { number, after, at, digest: fifth, items: sixth, missed: ids, hasFinished: eighth === true }
-  // A node of the previous release names no pause, because it always waits for its lease.
-  const toleratedPause = isNumber(eighth) ? eighth : Infinity
-  if (kind === 1 && isNumber(fifth) && isNumber(sixth))
-    return { number, after, at, request: fifth, lease: sixth, roster: ids, toleratedPause }
+  if (kind === 1 && isNumber(fifth) && isNumber(sixth) && isNumber(eighth))
+    return { number, after, at, request: fifth, lease: sixth, roster: ids, toleratedPause: eighth }
   return undefined
 }

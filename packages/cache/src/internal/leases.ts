@@ -35,7 +35,6 @@
  *    everything instead.
  * 9. A node without peers trusts nothing until it has tried the nodes that its discovery lists. It has no roster to be found in, so
  *    it also forgets everything after a pause for which a new node wouldn't have waited.
- * 10. Writers of the previous release give up after a short lease. While such a node is a member, all leases are short.
  *
  * What remains is a split: the writer, and every member that it reaches, has lost a reader that kept running. Two nodes that have
  * never had a link count as split too, unless they have had a peer in common for the last lease.
@@ -77,8 +76,8 @@ export interface Settings {
   readonly instance: string
   /** How long the leases last that this node grants. */
   readonly lease: number
-  /** The lease of rule 10, which is also the pause of rule 9. Leases are renewed three times in this time. */
-  readonly shortLease: number
+  /** The silence after which a member is suspected, which is the pause of rule 9. Leases are renewed three times in this time. */
+  readonly suspectAfter: number
   /** After a longer pause, a member can be declared down. */
   readonly toleratedPause: number
   readonly maxFrameBytes: number
@@ -90,21 +89,17 @@ export interface Sighting {
   readonly instance: string
   readonly hasCache: boolean
   readonly state: "answering" | "silent" | "down"
-  /** Whether it runs the previous release, or `undefined` if this sighting can't tell. */
-  readonly isOlder: boolean | undefined
 }
 
 interface Member {
   seen: Sighting
-  isOlder: boolean
   /** The numbers of the last frames to it and from it, and of the last request that it has answered. */
   sent: number
   received: number
   answered: number
   /** When it was last asked for a lease. If it is down, this is when the others were last asked about it. */
   askedAt: number
-  /** When the lease from it began, and when it expires. */
-  leasedAt: number
+  /** When the lease from it expires. */
   leaseUntil: number
   /** The pause after which it can declare this node down. */
   toleratedPause: number
@@ -131,7 +126,7 @@ export const waitFactor = 7 / 6
 /** From this many members on, a node renews its leases half as often, and stops doing so sooner after its last read. */
 const manyMembers = 16
 
-/** For how many times the length of a short lease a node renews its leases after its last read. */
+/** For how many times `suspectAfter` a node renews its leases after its last read. */
 const longRenewal = 20
 
 /** The same for a node with many members. */
@@ -160,12 +155,11 @@ export class Leases {
   #losses = 0
   #readAt = -Infinity
   #tickedAt: number
-  /** When this node last started, or resumed from a pause of more than a short lease. */
+  /** When this node last started, or resumed from a pause of more than `suspectAfter`. */
   #resumedAt: number
   /** Up to this time, `isTrusted` needn't look at the members. */
   #trustedUntil = -Infinity
-  /** The length of a lease and the tolerated pause, given the present members. */
-  #lease: number
+  /** The shortest pause that this node or one of its members tolerates. */
   #toleratedPause: number
 
   constructor(host: Host, settings: Settings, now: number) {
@@ -173,16 +167,15 @@ export class Leases {
     this.#settings = settings
     this.#longestWait = settings.lease * waitFactor
     this.#tickedAt = this.#resumedAt = this.#voidedAt = now
-    this.#lease = settings.lease
     this.#toleratedPause = settings.toleratedPause
   }
 
   /** The time until the node has to call `onTick` again. A pause counts from the last tick, so a node that is being read ticks often. */
   tickInterval(now: number): number {
-    return this.#settings.shortLease / (this.isRenewing(now) ? 12 : 3)
+    return this.#settings.suspectAfter / (this.isRenewing(now) ? 12 : 3)
   }
 
-  /** While this is true, the node has to call `onPoll` many times in the length of a short lease. */
+  /** While this is true, the node has to call `onPoll` many times in `suspectAfter`. */
   get isWaiting(): boolean {
     return this.#waits.size > 0
   }
@@ -225,22 +218,21 @@ export class Leases {
   #confirm(member: Member, age: number, now: number): void {
     const { name } = member.seen
     const at = this.#host.confirmedAt(name)
-    if (at >= this.#voidedAt) member.leaseUntil = (member.leasedAt = at) + this.#lease
+    if (at >= this.#voidedAt) member.leaseUntil = at + this.#settings.lease
     if (now - member.askedAt >= age) this.#host.askToConfirm(name, (member.askedAt = now))
   }
 
   /** Whether this node has been read recently enough to renew its leases. */
   isRenewing(now: number): boolean {
     const renewal = this.#members.size < manyMembers ? longRenewal : shortRenewal
-    return now - this.#readAt < this.#settings.shortLease * renewal
+    return now - this.#readAt < this.#settings.suspectAfter * renewal
   }
 
   onRead(now: number): void {
     const wasRenewing = this.isRenewing(now)
     this.#readAt = now
     this.#noticePause(now)
-    // Without renewals, this node can't have heard that its leases were cut short by rule 10.
-    if (!wasRenewing) this.#giveUpLeases(now)
+    if (!wasRenewing) this.#renew(0, now)
   }
 
   onTick(now: number): void {
@@ -253,7 +245,7 @@ export class Leases {
   }
 
   get #renewalInterval(): number {
-    return (this.#settings.shortLease / 3) * (this.#members.size < manyMembers ? 1 : 2)
+    return (this.#settings.suspectAfter / 3) * (this.#members.size < manyMembers ? 1 : 2)
   }
 
   /** Asks the members for a lease that haven't been asked for this long. */
@@ -274,12 +266,14 @@ export class Leases {
 
   /** Returns when this node last started or resumed. */
   resumedAt(now: number): number {
-    return now - this.#tickedAt > this.#settings.shortLease ? now : this.#resumedAt
+    return now - this.#tickedAt > this.#settings.suspectAfter ? now : this.#resumedAt
   }
 
   #noticePause(now: number): void {
     this.#resumedAt = this.resumedAt(now)
-    const tolerated = this.#hasPeers ? this.#toleratedPause : Math.min(this.#toleratedPause, this.#settings.shortLease)
+    const tolerated = this.#hasPeers
+      ? this.#toleratedPause
+      : Math.min(this.#toleratedPause, this.#settings.suspectAfter)
     if (now - this.#tickedAt > tolerated) this.onPause(now)
   }
 
@@ -309,7 +303,6 @@ export class Leases {
     }
     const member = this.#members.get(seen.name) ?? this.#add(seen, mayHaveBeenLost, now)
     member.seen = seen
-    member.isOlder = seen.isOlder ?? member.isOlder
     const id = idOf(seen.instance)
     const isNewPeer = seen.hasCache && !this.#peers.has(id)
     if (isNewPeer) this.#peers.set(id, member)
@@ -319,16 +312,13 @@ export class Leases {
   }
 
   #add(seen: Sighting, mayHaveBeenLost: boolean, now: number): Member {
-    const longest = now + (seen.isOlder === true ? this.#settings.shortLease : this.#lease)
     const member: Member = {
       seen,
-      isOlder: false,
       sent: 0,
       received: 0,
       answered: 0,
       askedAt: seen.state === "down" ? now : -Infinity,
-      leasedAt: now,
-      leaseUntil: mayHaveBeenLost ? -Infinity : Math.min(longest, this.#shortestLease()),
+      leaseUntil: mayHaveBeenLost ? -Infinity : Math.min(now + this.#settings.lease, this.#shortestLease()),
       toleratedPause: Infinity,
       grantedAt: now,
       metAt: now,
@@ -355,12 +345,9 @@ export class Leases {
 
   #onMembersChanged(): void {
     this.#trustedUntil = -Infinity
-    this.#lease = this.#settings.lease
     this.#toleratedPause = this.#settings.toleratedPause
-    for (const { isOlder, toleratedPause } of this.#members.values()) {
-      if (isOlder) this.#lease = this.#settings.shortLease
+    for (const { toleratedPause } of this.#members.values())
       this.#toleratedPause = Math.min(this.#toleratedPause, toleratedPause)
-    }
   }
 
   /** Notes that a member is down. It may have died between a write and its message. */
@@ -382,7 +369,7 @@ export class Leases {
       const isLost = this.#host.isLostToAll(member.seen.name, member.askedAt)
       if (isLost === true) this.#remove(member, true, now)
       // The others usually lose it within moments. Once its leases have expired, there is no hurry any more.
-      const interval = now - member.grantedAt < this.#longestWait ? 0 : this.#settings.shortLease
+      const interval = now - member.grantedAt < this.#longestWait ? 0 : this.#settings.suspectAfter
       if (isLost === false && now - member.askedAt > interval)
         this.#host.isLostToAll(member.seen.name, (member.askedAt = now))
     }
@@ -432,7 +419,7 @@ export class Leases {
     const [oldest] = this.#waits
     if (oldest === undefined) return
     for (const peer of this.#peers.values()) {
-      const isDue = now - peer.askedAt >= this.#settings.shortLease / 12
+      const isDue = now - peer.askedAt >= this.#settings.suspectAfter / 12
       if (isDue && this.#holdsUp(peer, oldest, now)) this.#request(peer, now)
     }
   }
@@ -448,7 +435,7 @@ export class Leases {
       if (!isOverdue && this.#peers.values().some((peer) => this.#holdsUp(peer, wait, now))) return
       this.#waits.delete(wait)
       for (const peer of this.#peers.values()) {
-        const hasWaitedInVain = peer.answered < wait.number && now - wait.since >= this.#settings.shortLease
+        const hasWaitedInVain = peer.answered < wait.number && now - wait.since >= this.#settings.suspectAfter
         if (hasWaitedInVain) this.#host.onUnanswered(peer.seen.name)
         if (peer.strangers.length > 0) this.#request(peer, now, "", this.#fitting(peer.strangers.join("")))
       }
@@ -509,7 +496,7 @@ export class Leases {
     const own = this.#ownRoster()
     const roster = own.digest === digest ? "" : this.#fitting(own.ids)
     const [after, number] = [peer.sent, ++this.#number]
-    const [lease, { toleratedPause }] = [this.#lease, this.#settings]
+    const { lease, toleratedPause } = this.#settings
     peer.sent = number
     peer.grantedAt = now
     this.#host.send(peer.seen.name, encodeAnswer({ number, after, at, request, lease, roster, toleratedPause }))
@@ -521,9 +508,7 @@ export class Leases {
     this.#toleratedPause = Math.min(this.#toleratedPause, toleratedPause)
     const self = idOf(this.#settings.instance)
     peer.strangers = idsIn(roster).filter((id) => id !== self && !this.#peers.has(id))
-    if (peer.strangers.length === 0 && at >= Math.floor(this.#voidedAt)) peer.leaseUntil = (peer.leasedAt = at) + lease
-    // A stranger of the previous release only waits for the short lease that this answer then names.
-    peer.leaseUntil = Math.min(peer.leaseUntil, peer.leasedAt + lease)
+    if (peer.strangers.length === 0 && at >= Math.floor(this.#voidedAt)) peer.leaseUntil = at + lease
     this.#trustedUntil = Math.min(this.#trustedUntil, peer.leaseUntil)
     this.#settle(now)
   }

@@ -10,7 +10,8 @@
  *   wait ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
  * - A node that is stopping, because it has had a signal, only becomes the leader if all other candidates are stopping too. It keeps a
  *   job that it is running until it leaves, but hands a schedule over as soon as no run is in progress.
- * - A new node doesn't become the leader while it has no other member and a peer refuses its cookie.
+ * - A new node doesn't become the leader while it has no other member and a peer refuses its cookie or
+ *   runs an incompatible version of gc.
  * - After a pause of more than `suspectAfter`, a leader checks whether another node has taken over, and gives way to it. Scheduled
  *   runs, the timers of an Effect job and `leader.check()` wait for that check, but other code continues until the job is told to stop.
  * - If only the link between the leader and the next candidate is broken, the leader keeps the job, and starts it again itself

@@ -329,7 +329,6 @@ export class Lines {
         // It is only waiting for a link to the older holder.
         this.#withdraw(ticket)
       }
-      if (isForStreams && !this.#canStream(ticket, holder)) return !ticket.isOpen
       const { calls, name, session } = this.#parts
       const after = index === 0 || isForStreams ? 0 : (tickets[index - 1] as Ticket).number
       const head = writeHead(line.key, session, ticket.number, after, ticket.request.wantsResult, isForStreams)
@@ -339,21 +338,6 @@ export class Lines {
       return true
     }
     return false
-  }
-
-  /** Whether a holder understands streams. If it doesn't, the stream fails, and if there is no link to tell by, it waits. */
-  #canStream(ticket: Ticket, holder: Holder): boolean {
-    const { node } = holder
-    const { links, self } = this.#parts.calls.node
-    const canStream = node === self.name || links.hasCapability(node, "keyStreams")
-    if (canStream === undefined) {
-      ticket.line.found = undefined
-      this.#pause(ticket.line, holder)
-    } else if (!canStream) {
-      const detail = `${node} runs an older release of gc, which can't stream from a key; upgrade that node`
-      this.#fail(ticket, { reason: "notSent", node, detail })
-    }
-    return canStream === true
   }
 
   #refuse(ticket: Ticket, detail: string): void {

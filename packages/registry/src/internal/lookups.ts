@@ -5,8 +5,7 @@
  * themselves. One round is under way at a time, and all keys that are missed meanwhile share the next one.
  *
  * A round ends once every member has answered or is gone. A member that hasn't opened the registry answers with a confirmation,
- * which shows that it hasn't just done so. A member of the previous release that has opened it can't answer at all. While a round
- * waits for such a member or a silent one, new holds are still found through the presence.
+ * which shows that it hasn't just done so. While a round waits for a silent member, new holds are still found through the presence.
  */
 import type { NodeName } from "@gc/core/NodeName"
 import type { Entry } from "@gc/core/Presence"
@@ -122,11 +121,7 @@ export class Lookups<A extends Keyed> {
   describe(): string | undefined {
     const round = this.#round
     const awaited = round === undefined ? [] : this.#others.filter((node) => !this.#hasAnswered(round, node))
-    const { hasCapability } = this.#parts.calls.node.links
-    const names = awaited.map((node) =>
-      hasCapability(node, "keyStreams") === false ? `${node}, which runs an older release of gc` : node
-    )
-    return names.length === 0 ? undefined : `waiting for ${names.slice(0, 3).join(" and ")}`
+    return awaited.length === 0 ? undefined : `waiting for ${awaited.slice(0, 3).join(" and ")}`
   }
 
   close(): void {
@@ -171,12 +166,10 @@ export class Lookups<A extends Keyed> {
     const { calls, name } = this.#parts
     const {
       now,
-      links: { hasCapability },
       timing: { hasConfirmed }
     } = calls.node
     if (this.#hasAnswered(round, node)) return
     if (calls.serversOf(name).includes(node as NodeName)) {
-      if (hasCapability(node, "keyStreams") !== true) return
       for (const batch of round.batches) if (!batch.asked.has(node)) this.#send(round, batch, node)
     } else if (
       now() >= round.since &&

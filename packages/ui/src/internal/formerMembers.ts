@@ -10,7 +10,7 @@ export interface FormerMember {
   readonly addresses: ReadonlyArray<Address>
   /** Whether the members still want it back, because it has neither left nor been replaced or disconnected. */
   readonly isMissed: boolean
-  /** The node that has called it missed, and will stop doing so once it has been replaced. Nodes of 0.6.0 don't. */
+  /** The node that has called it missed, and will stop doing so once it has been replaced. */
   readonly by: string | undefined
 }
 
@@ -39,11 +39,11 @@ export class FormerMembers {
   add(by: string, peers: ReadonlyArray<PeerStatus>): ReadonlyArray<string> {
     const added: Array<string> = []
     for (const peer of peers) {
-      const { addresses, ended, isReplaced, name, since, state } = peer
+      const { addresses, ended, name, since } = peer
       if (this.#members.size >= maxNames) break
       if (name === undefined || ended === undefined || this.#members.has(name) || this.#ruledOut.has(name)) continue
-      const isMissed = peer.isMissed === true || (ended === "down" && state !== "held" && isReplaced !== true)
-      this.#members.set(name, { name, was: ended, since, addresses, isMissed, by: peer.isMissed ? by : undefined })
+      const isMissed = peer.isMissed === true
+      this.#members.set(name, { name, was: ended, since, addresses, isMissed, by: isMissed ? by : undefined })
       added.push(name)
     }
     return added

@@ -191,7 +191,7 @@ export interface TopicFigures {
   readonly queuedBytes: number
 }
 
-/** The work of one cache on all nodes. Nodes of 0.6.0 only report their reads. */
+/** The work of one cache on all nodes. */
 export interface CacheFigures {
   /** The reads per second, and the same rate in the last few seconds. */
   readonly rate: number

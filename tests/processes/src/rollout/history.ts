@@ -38,8 +38,6 @@ export interface Role {
   readonly port: number
   /** The only node that its discovery lists. Without one, it uses gossip and WebSocket. */
   readonly seed: string | undefined
-  /** Whether it runs the last release, and opens its topics with the option `sparse`. */
-  readonly isSparse: boolean
   /** Whether it records when its filters have held back messages. */
   readonly checksFilters: boolean
   /** The size of the whole cluster. */

@@ -52,14 +52,13 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, wiring: Wirin
     const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
     const seed = hasSeed ? peerOf(slots[0] as Slot) : undefined
     const isOfTwoInThree = slots.indexOf(slot) % 3 !== 2
-    const [checksFilters, isSparse] = [build === "new" && isOfTwoInThree, build !== "new" && isOfTwoInThree]
+    const checksFilters = build === "new" && isOfTwoInThree
     if (checksFilters) checkingIds.add(id)
     const role: Role = {
       ...slot,
       id,
       api,
       checksFilters,
-      isSparse,
       nodes,
       seed,
       history,

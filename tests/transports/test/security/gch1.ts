@@ -78,7 +78,7 @@ export const identity = (
     3: int(8, Date.now()),
     4: int(4, 0),
     5: Buffer.from(cluster),
-    7: int(8, 0x1fbfe),
+    7: int(8, 0xffbfe),
     ...changes
   }
   const present = Object.entries(fields).flatMap(([type, value]) => (value ? [field(Number(type), value)] : []))

@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import type { Service } from "../../cluster/Cluster.ts"
-import { isLockedOut } from "../../cluster/internal/nodeReadiness.ts"
+import { lockoutOf } from "../../cluster/internal/lockedOut.ts"
 import { startOf } from "../../cluster/internal/nodeStart.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { FeatureNode } from "../../cluster/internal/extension/privateParts.ts"
@@ -18,7 +18,7 @@ const listTimeout = 2_000
 /**
  * The waits of a new candidate, which last until it knows a leader. It waits for `settle`, for its node to connect to
  * the members that it has heard of, and for the members to confirm their metadata. It also waits for as long as its node
- * is locked out by its cookie.
+ * is locked out.
  */
 export class Arrival {
   readonly #node: FeatureNode
@@ -43,14 +43,14 @@ export class Arrival {
   }
 
   /** Updates `isLockedOut`, and warns when it begins to hold the job back. */
-  checkCookie(cluster: Service, job: string): Effect.Effect<void> {
+  checkLockout(cluster: Service, job: string): Effect.Effect<void> {
     const isExempt = this.#isOver || this.isSettling || startOf(this.#node).stage !== "new"
-    return Effect.map(isExempt ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
-      if (isLocked && !this.isLockedOut) {
-        const text = `the job ${job} is not starting, because this node has no members and a peer refuses its cookie; give all nodes the same cookie, or give separate clusters different names`
+    return Effect.map(isExempt ? Effect.undefined : lockoutOf(cluster), (lockout) => {
+      if (lockout !== undefined && !this.isLockedOut) {
+        const text = `the job ${job} is not starting, because this node has no members and ${lockout.cause}; ${lockout.fix}`
         this.#node.log("Warn", `locked out ${job}`, text, { job })
       }
-      this.isLockedOut = isLocked
+      this.isLockedOut = lockout !== undefined
     })
   }
 

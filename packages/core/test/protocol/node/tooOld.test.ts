@@ -3,8 +3,8 @@ import { codes } from "../../../src/protocol/handshake/decisions.ts"
 import { limits } from "../../../src/protocol/node/base/limits.ts"
 import { addressOf, Bench, peer } from "./bench.ts"
 
-/** A node with the capabilities of gc 0.4.10. */
-const old = (life = 1) => peer("old@host", { life, capabilities: 0x7bfen })
+/** A node with the capabilities of gc 0.6.0. */
+const old = (life = 1) => peer("old@host", { life, capabilities: 0x1_fbfen })
 
 const warning = { _tag: "Log", level: "warning", reason: "too_old", fields: { peer: "old@host" } }
 

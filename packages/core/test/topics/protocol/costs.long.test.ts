@@ -49,16 +49,15 @@ const framesOf = (traffic: Traffic, seed = 1, allowsFilters = true): number => {
       later: (_: string, action: () => void) => soon(action),
       hurry() {}
     }
-    return new Exchange(host, { ...limits, turnBytes: Infinity }, { bytes: filterBytes })
+    return new Exchange(
+      host,
+      { ...limits, filterAfter: allowsFilters ? limits.filterAfter : Infinity, turnBytes: Infinity },
+      { bytes: filterBytes }
+    )
   })
   const listener = { onReady: () => {}, onMessage: () => void received++, onGap: () => assert.fail("a gap") }
   for (let index = 0; index < 2 * topics; index++) random.pick(nodes).subscribe(`topic/${index % topics}`, listener)
-  for (const [own, node] of nodes.entries()) {
-    for (const peer of nodes.keys()) {
-      node.onPeer(String(peer), 7)
-      if (allowsFilters && peer !== own) node.allowFilters(String(peer))
-    }
-  }
+  for (const node of nodes) for (const peer of nodes.keys()) node.onPeer(String(peer), 7)
   settle()
   const payload = "m".repeat(bytes)
   for (let turn = 0; turn < turns; turn++) {

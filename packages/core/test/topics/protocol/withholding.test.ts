@@ -23,11 +23,9 @@ const messagesOf = (frames: ReadonlyArray<Frame>) => frames.flatMap(({ messages 
 const payloadsOf = (frames: ReadonlyArray<Frame>) => messagesOf(frames).map(({ payload }) => payload)
 const listsOf = (frames: ReadonlyArray<Frame>) => frames.flatMap(({ lists }) => lists)
 
-/** An exchange whose peer withholds, and has greeted it. */
+/** An exchange whose peer has greeted it. */
 const greeted = (own: Partial<Limits> = {}) => {
   const fixture = withPeer(own)
-  fixture.exchange.allowFilters("b")
-  fixture.exchange.allowFilters("nobody")
   fixture.receive([])
   return { ...fixture, last: fixture.flush().at(-1)!.number }
 }
@@ -545,28 +543,11 @@ describe("a subscriber", () => {
   })
 
   it("gets no gap from a report while it is waiting for the greeting", () => {
-    const { events, exchange, receive, subscribe } = withPeer()
-    exchange.allowFilters("b")
+    const { events, receive, subscribe } = withPeer()
     subscribe("x")
     receive([encode("lost", "x", undefined)], { read: 0 })
     assert.isEmpty(events)
   })
-})
-
-it("a node answers the filters and questions of the previous release, but neither follows nor sends any", () => {
-  const { events, exchange, flush, publish, receive, subscribe } = withPeer()
-  for (let count = 0; count < 20; count++) receive([message("x")])
-  assert.isEmpty(listsOf(flush()))
-  const [mute, unmute] = [Uint8Array.of(2, 1, 120), Uint8Array.of(3, 1, 121)]
-  for (const asking of [nothingLike("x"), unmute]) {
-    receive([mute, asking])
-    assert.lengthOf(flush(), 1)
-    publish("x")
-    assert.lengthOf(messagesOf(flush()), 1)
-  }
-  subscribe("x")
-  exchange.onGone("b")
-  assert.deepStrictEqual(events, ["ready", "gap b"])
 })
 
 it("a topic has the group and the fingerprint that the protocol page shows", () => {

@@ -119,7 +119,7 @@ export interface CacheRow {
   readonly failing: Figure
   /** The writes that are waiting for other nodes at present. */
   readonly waitingWrites: Figure
-  /** How many of the nodes are missing from `failedLookups`, because they haven't reported enough or run an older release. */
+  /** How many of the nodes are missing from `failedLookups`, because they haven't reported enough. */
   readonly unknown: number
 }
 
@@ -247,9 +247,6 @@ const callRowOf = (name: string, rows: ReadonlyArray<CallOnNode>): CallRow => {
   }
 }
 
-/** Nodes of 0.6.0 open this set of topics for their caches. */
-const cacheTopics = "gc.cache"
-
 const topicsOn = (sample: Sample): ReadonlyMap<string, TopicsOnNode> => {
   const before = byName(sample.first?.topics)
   const now = byName(sample.last?.topics)
@@ -258,7 +255,6 @@ const topicsOn = (sample: Sample): ReadonlyMap<string, TopicsOnNode> => {
   )
   const rows = new Map<string, TopicsOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {
-    if (name === cacheTopics) continue
     const counts = now.get(name)
     const { count, rate } = measure<Exclude<keyof TopicCounts, "name">>(sample, before.get(name), counts)
     rows.set(name, {
@@ -301,7 +297,7 @@ const cachesOn = (sample: Sample): ReadonlyMap<string, CacheOnNode> => {
   return new Map(
     sample.last?.caches?.map((counts) => {
       const { count, rate } = measure<Exclude<keyof CacheCounts, "name">>(sample, before.get(counts.name), counts)
-      const failedLookups = counts.failedLookups === undefined ? undefined : count("failedLookups")
+      const failedLookups = count("failedLookups")
       const row: CacheOnNode = {
         node: sample.member.name,
         hitsPerSecond: rate("hits"),

@@ -66,8 +66,7 @@ const program = Effect.gen(function* () {
     ...(_tag === "Set" && { n: value })
   }))
 
-  const options = (role.isSparse ? [{ sparse: true }] : []) as []
-  const topics = yield* Topics.make("numbers", Numbered, ...options)
+  const topics = yield* Topics.make("numbers", Numbered)
   const events = yield* topics.subscribe(ownTopic)
   record({ is: "subscribed", topic: ownTopic })
   yield* recordAll(events, (event) =>

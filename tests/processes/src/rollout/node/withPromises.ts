@@ -45,7 +45,7 @@ presence.on("change", (changes) => {
   for (const { key, type, value } of changes) record({ is: "entry", owner: key, ...(type === "set" && { n: value }) })
 })
 
-const topics = cluster.topics<Numbered>("numbers", (role.isSparse ? { sparse: true } : {}) as object)
+const topics = cluster.topics<Numbered>("numbers")
 const subscription = await topics.subscribe(ownTopic)
 record({ is: "subscribed", topic: ownTopic })
 subscription.on("message", ({ message }) => record({ is: "received", from: message.by, n: message.n }))

@@ -7,7 +7,6 @@ import type * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type * as Stream from "effect/Stream"
 import type { Member } from "../../../nodes/Member.ts"
-import type { capabilities } from "../../../protocol/wire/identity.ts"
 import type { EntryKind } from "../../../protocol/wire/ownKeys.ts"
 import type { Breaks } from "../../../safeguards/internal/breaks.ts"
 import type { ChannelError } from "../../ChannelError.ts"
@@ -90,8 +89,6 @@ export interface Links {
   readonly to: (node: string) => Pick<Link, "endHold" | "hold" | "instance" | "queues"> | undefined
   /** Creates a `Pacer`, which lets the messages of a busy channel to many members share their socket writes. */
   readonly makePacer: () => Pacer
-  /** Whether a member has a capability. It is `undefined` while the member has no link. */
-  readonly hasCapability: (node: string, capability: keyof typeof capabilities) => boolean | undefined
   /** The number of bytes that the current link to a member has received. */
   readonly bytesFrom: (node: string) => number
   /** The reason that a member or a proxy gave for closing its last link, such as the close code of a WebSocket. */

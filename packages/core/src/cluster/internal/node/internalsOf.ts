@@ -3,7 +3,6 @@ import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import { confirmedAt, isAsked, isConfirmed } from "../../../protocol/node/detector/roundTrips.ts"
 import { isLostToAll, isSurveyed } from "../../../protocol/node/detector/surveys.ts"
 import { isJoining } from "../../../protocol/node/exchange/joining.ts"
-import { capabilities } from "../../../protocol/wire/identity.ts"
 import { openChannel, openSender } from "../channel/byteChannel.ts"
 import type { AppChannels, Links, NodeInternals, Timing, Tools } from "../extension/privateParts.ts"
 import type { Engine } from "./engine.ts"
@@ -50,10 +49,6 @@ const toolsOf = (engine: Engine): Tools => ({
 const linksOf = ({ closeDetails, links, state }: Engine): Links => ({
   to: (node) => links.linkTo(node),
   makePacer: () => links.makePacer(),
-  hasCapability: (node, capability) => {
-    const link = state.current.get(node)
-    return link && (link.peer.capabilities & capabilities[capability]) !== 0n
-  },
   bytesFrom: (node) => links.linkTo(node)?.connection.bytesReceived() ?? 0,
   closeDetailOf: (node) => {
     const member = state.members.get(node)

@@ -84,11 +84,7 @@ const leaderlessFields = [
 ]
 const isLeaderless: Check = (row) => pick(row, leaderlessFields) !== undefined
 
-const cacheFields = [
-  ...each("name", isText),
-  ...each("hits misses", isAmount),
-  ...each("lookups failedLookups waitingWrites", optional(isAmount))
-]
+const cacheFields = [...each("name", isText), ...each("hits misses lookups failedLookups waitingWrites", isAmount)]
 const isCache: Check = (row) => pick(row, cacheFields) !== undefined
 
 const isFigure: Check = (value) => typeof value === "number" && isAmount(Math.abs(value))

@@ -38,11 +38,11 @@ export interface Activity {
     readonly name: string
     readonly hits: number
     readonly misses: number
-    /** The lookups that have returned a value. Nodes of 0.6.0 leave out this count and the following ones. */
-    readonly lookups?: number
-    readonly failedLookups?: number
+    /** The lookups that have returned a value. */
+    readonly lookups: number
+    readonly failedLookups: number
     /** The writes that are waiting for other nodes to forget their keys. */
-    readonly waitingWrites?: number
+    readonly waitingWrites: number
   }>
   /**
    * The figures that each `Extension` reports. It is missing if there is none.
