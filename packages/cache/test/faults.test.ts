@@ -119,6 +119,25 @@ const faults: Record<string, (fixture: Fixture, one: Server, other: Server) => E
     yield* network.latency({ latency: 5 }, [one.host, other.host])
     yield* pass(3_000)
   }),
+  // The others lose the writer, which learns nothing of that from the one that it can't reach.
+  "a writer that is declared down beside a broken or slow link": Effect.fnUntraced(function* (fixture, one, other) {
+    const { network, pass, work } = fixture
+    const link = [one.host, other.host] as const
+    yield* (yield* Random.nextBoolean) ? network.blackhole(link) : network.latency({ latency: 2_800 }, link)
+    yield* pause(fixture, one, work(yield* oneOf([8_000, 12_000])))
+    yield* work(15_000, [one.host])
+    yield* Effect.andThen(network.latency({ latency: 5 }, link), pass(3_000))
+  }),
+  "a writer that takes seconds to return from being down": Effect.fnUntraced(function* (fixture, one, other) {
+    const { network, pass, work } = fixture
+    yield* network.blackhole([one.host, other.host])
+    yield* pause(fixture, one, work(8_000))
+    const rest = [...fixture.servers.keys()].filter((host) => host !== one.host && host !== other.host)
+    for (const host of rest) yield* network.latency({ latency: 600 }, [one.host, host])
+    yield* pass(4_500)
+    for (const host of rest) yield* network.latency({ latency: 5 }, [one.host, host])
+    yield* work(15_000, [one.host])
+  }),
   split: Effect.fnUntraced(function* (fixture, one) {
     fixture.state.isolated = one.host
     yield* fixture.network.partition([[one.host]])

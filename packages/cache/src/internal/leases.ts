@@ -11,12 +11,12 @@
  *
  * 1. If R has answered, it had forgotten the keys before that.
  * 2. Otherwise, W has waited until every lease that it had granted before T has expired. A lease counts from R's request, on R's
- *    clock, however long its answer was under way. R's lease thus comes from an answer after T.
+ *    clock, however long its answer was under way. R's lease from W thus comes from an answer after T.
  * 3. Frames arrive in order, and each names the one before it. R has therefore either read the keys before that answer, or noticed
  *    that a frame was missing and forgotten everything.
  *
- * That needs clocks that run at about the same rate, and that W and R count each other as peers. The other rules cover the times
- * when they don't:
+ * That needs clocks that run at about the same rate, and that W and R count each other as peers, or R wouldn't need a lease from W.
+ * The other rules cover the times when they don't:
  *
  * 4. A member that is down may be alive behind a firewall, so it still counts until all other members have *lost* it too. W then
  *    stops waiting for it. If R was lost because it was paused, that pause was longer than is tolerated, and R forgets everything
@@ -35,9 +35,13 @@
  *    everything instead.
  * 9. A node without peers trusts nothing until it has tried the nodes that its discovery lists. It has no roster to be found in, so
  *    it also forgets everything after a pause for which a new node wouldn't have waited.
+ * 10. If W was paused, R may have lost it without W knowing, and then only needs the leases of the others. Once one of those has met W
+ *    again, it grants R no more by rule 7. W has thus *returned* with the first answer to a request from after its pause. It waits as
+ *    if it had granted all its leases, and met all its peers, at that moment.
  *
- * What remains is a split: the writer, and every member that it reaches, has lost a reader that kept running. Two nodes that have
- * never had a link count as split too, unless they have had a peer in common for the last lease.
+ * What remains is a split: the writer, and every member that it reaches, has lost a reader that kept running. Two nodes without a
+ * link count as split too if the reader doesn't know the writer or has lost it, unless they have a peer in common. No write waits
+ * longer than for one lease, so the same goes for one that W has sent while it was still seconds away from its return.
  *
  * A node only renews its leases while it is being read, so an idle cluster sends nothing.
  */
@@ -157,6 +161,8 @@ export class Leases {
   #tickedAt: number
   /** When this node last started, or resumed from a pause of more than `suspectAfter`. */
   #resumedAt: number
+  /** When this node returned from its last pause. Until it has, this is the time at which it stops expecting to. */
+  #returnedAt = -Infinity
   /** Up to this time, `isTrusted` needn't look at the members. */
   #trustedUntil = -Infinity
   /** The shortest pause that this node or one of its members tolerates. */
@@ -270,16 +276,22 @@ export class Leases {
   }
 
   #noticePause(now: number): void {
-    this.#resumedAt = this.resumedAt(now)
+    if (now - this.#tickedAt > this.#settings.suspectAfter) this.#onResumed(now)
     const tolerated = this.#hasPeers
       ? this.#toleratedPause
       : Math.min(this.#toleratedPause, this.#settings.suspectAfter)
     if (now - this.#tickedAt > tolerated) this.onPause(now)
   }
 
+  #onResumed(now: number): void {
+    this.#resumedAt = now
+    this.#returnedAt = now + this.#longestWait
+  }
+
   /** Starts afresh after a time in which this node didn't run. The others may have lost it, and stopped waiting for it. */
   onPause(now: number): void {
-    this.#tickedAt = this.#resumedAt = now
+    this.#tickedAt = now
+    this.#onResumed(now)
     this.#host.forget(undefined, all)
     for (const wait of this.#waits) wait.since = now
     this.#giveUpLeases(now)
@@ -425,8 +437,9 @@ export class Leases {
   }
 
   #holdsUp({ answered, grantedAt, metAt, seen, strangers }: Member, wait: Wait, now: number): boolean {
-    if (strangers.length > 0 && now < metAt + this.#longestWait) return true
-    return answered < wait.number && (seen.state === "answering" || now < grantedAt + this.#longestWait)
+    const mayLast = (since: number): boolean => now < Math.max(since, this.#returnedAt) + this.#longestWait
+    if (strangers.length > 0 && mayLast(metAt)) return true
+    return answered < wait.number && (seen.state === "answering" || mayLast(grantedAt))
   }
 
   #settle(now: number): void {
@@ -504,6 +517,7 @@ export class Leases {
 
   #onAnswer(peer: Member, { at, lease, request, roster, toleratedPause }: Answer, now: number): void {
     peer.answered = Math.max(peer.answered, request)
+    if (at >= Math.floor(this.#resumedAt)) this.#returnedAt = Math.min(this.#returnedAt, now)
     peer.toleratedPause = toleratedPause
     this.#toleratedPause = Math.min(this.#toleratedPause, toleratedPause)
     const self = idOf(this.#settings.instance)
