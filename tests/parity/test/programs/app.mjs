@@ -1,5 +1,5 @@
-// The app of the README. The first argument is "node", "effect", or "released" for the Effect API of the last release.
-// The others are seeds.
+// The app of the README. The first argument is "node", "effect", "released" for the Effect API of the last release, or "old"
+// for this commit with the capabilities of gc 0.6.0. The others are seeds.
 import { releasedFolder } from "@gc/harness/lastRelease"
 import { registerHooks } from "node:module"
 import { pathToFileURL } from "node:url"
@@ -20,6 +20,15 @@ if (api === "node") {
     registerHooks({
       resolve: (specifier, context, next) =>
         next(specifier, specifier.startsWith("@gc/") ? { ...context, parentURL } : context)
+    })
+  }
+  if (api === "old") {
+    registerHooks({
+      load: (url, context, next) => {
+        const loaded = next(url, context)
+        if (!url.endsWith("/wire/identity.ts")) return loaded
+        return { ...loaded, source: String(loaded.source).replace(/(?<=baseline = )\w+/, "0x1_fbfen") }
+      }
     })
   }
   const { Address, Cluster, Program } = await import("@gc/core")

@@ -8,20 +8,19 @@ export interface Lockout {
   readonly fix: string
 }
 
-/** The failures that show a running peer, by their reason. */
-const lockouts: Readonly<Record<string, Lockout>> = {
-  wrong_cookie: {
-    cause: "a peer refuses its cookie",
-    fix: "give all nodes the same cookie, or give separate clusters different names"
-  },
-  capability_missing: {
-    cause: "a peer runs an incompatible version of gc",
-    fix: "upgrade all nodes one release at a time"
-  }
+const byCookie: Lockout = {
+  cause: "a peer refuses its cookie",
+  fix: "give all nodes the same cookie, or give separate clusters different names"
 }
 
-/** Says why a node is locked out, which it is while it has no other member and the last attempt to reach a peer has failed in such a way. */
+const byVersion: Lockout = {
+  cause: "a peer runs an incompatible version of gc",
+  fix: "upgrade all nodes one release at a time"
+}
+
+/** Says why a node is locked out, which it is while it has no other member, and its last attempt to reach a peer has failed in such a way. */
 export const lockoutOf = Effect.fnUntraced(function* (cluster: Service): Effect.fn.Return<Lockout | undefined> {
   if ((yield* cluster.members).length > 1) return undefined
-  return (yield* cluster.peers).flatMap(({ failure }) => (failure && lockouts[failure.reason]) ?? [])[0]
+  if ((yield* cluster.peers).some(({ failure }) => failure?.reason === "wrong_cookie")) return byCookie
+  return cluster.unstableInternals().timing.hasIncompatiblePeer() ? byVersion : undefined
 })

@@ -45,6 +45,8 @@ export interface Timing {
   readonly isRunning: () => boolean
   /** Whether any discovery source has ever returned a list of peers. */
   readonly hasDiscovered: () => boolean
+  /** Whether the last dial of some peer has failed because of the two nodes' versions. */
+  readonly hasIncompatiblePeer: () => boolean
   /**
    * Whether this node has reached a cluster, but is still connecting to its members. It only expects a first list of
    * peers from links or requests that are newer than `since`.

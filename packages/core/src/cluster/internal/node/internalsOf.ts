@@ -1,7 +1,9 @@
 /** Builds the private parts of a node from its engine. `extension/privateParts.ts` describes them. */
 import type { LocalNode } from "../../../nodes/LocalNode.ts"
+import { codes } from "../../../protocol/handshake/decisions.ts"
 import { confirmedAt, isAsked, isConfirmed } from "../../../protocol/node/detector/roundTrips.ts"
 import { isLostToAll, isSurveyed } from "../../../protocol/node/detector/surveys.ts"
+import { peerViews } from "../../../protocol/node/dialing/peerViews.ts"
 import { isJoining } from "../../../protocol/node/exchange/joining.ts"
 import { openChannel, openSender } from "../channel/byteChannel.ts"
 import type { AppChannels, Links, NodeInternals, Timing, Tools } from "../extension/privateParts.ts"
@@ -22,6 +24,8 @@ const timingOf = (engine: Engine): Timing => {
     canConnect: parts.transport.protocols.length > 0,
     isRunning: () => state.phase === "running",
     hasDiscovered: () => state.sources.size > 0,
+    hasIncompatiblePeer: () =>
+      peerViews(state, engine.now()).some(({ trouble }) => trouble?.code === codes.capability_missing),
     isJoining: (since) => isJoining(state, since, engine.now()),
     hasConfirmed: (name, since) => {
       if (!isAsked(state, name, since)) engine.dispatch({ _tag: "Confirm", name, since })
