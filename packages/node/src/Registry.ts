@@ -74,7 +74,8 @@ export interface RegistryCallOptions {
   readonly repeatable?: boolean | undefined
   /**
    * Whether to wait for a holder if nobody holds the key. With `false`, gc asks the members instead, and fails with `notHeld` as soon
-   * as all of them have answered. Default: `true`.
+   * as all of them have answered. A new node first tries the nodes that its discovery lists. If it is alone because that has never
+   * answered, the call fails with `notSent` after a few seconds. Default: `true`.
    *
    * @since 0.7.0
    */

@@ -126,6 +126,7 @@ interface Parts {
   readonly name: string
   readonly session: string
   readonly holderOf: (key: string) => Holder | undefined
+  readonly awaitedDiscovery: () => string | undefined
   readonly fork: (effect: Effect.Effect<void>) => unknown
   readonly count: (event: string) => void
 }
@@ -149,14 +150,15 @@ export class Lines {
     this.#lookups = new Lookups({
       calls: parts.calls,
       name: parts.name,
+      awaitedDiscovery: parts.awaitedDiscovery,
       onFound: (line, holder) => {
         line.found = line.found === undefined ? holder : holderAmong([line.found, holder])
         this.#advance(line)
       },
       onRound: () => {
         const last = this.#lastNumber
-        return (missing, found) => {
-          for (const line of missing) this.#failMisses(line, last)
+        return (missing, found, doubt) => {
+          for (const line of missing) this.#failMisses(line, last, doubt)
           for (const line of found) this.#advance(line)
         }
       }
@@ -218,6 +220,11 @@ export class Lines {
   /** Asks for the next batch of a stream. */
   confirm({ attempt }: Ticket): void {
     if (attempt !== undefined) this.#parts.calls.sendMore(attempt, "")
+  }
+
+  /** Notes that this node has tried the nodes that its discovery lists. */
+  onJoined(): void {
+    this.#lookups.onJoined()
   }
 
   /** Sends the calls that are waiting for a key, whose holder may have changed. */
@@ -289,11 +296,12 @@ export class Lines {
   }
 
   /** Fails the calls up to the number `last` that don't wait for a holder, because a round that began after them has found none. */
-  #failMisses(line: Line, last: number): void {
+  #failMisses(line: Line, last: number, doubt: string | undefined): void {
     if (this.#holderOf(line) !== undefined) return
     for (const ticket of line.tickets.filter((each) => each.number <= last && needsLookup(each))) {
       if (!ticket.isOpen) continue
       if (ticket.setback !== undefined) this.#fail(ticket, ticket.setback)
+      else if (doubt !== undefined) this.#fail(ticket, { reason: "notSent", node: "", detail: doubt })
       else {
         this.#remove(ticket)
         this.#parts.calls.countNotHeld(this.#parts.name)

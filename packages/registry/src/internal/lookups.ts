@@ -6,6 +6,9 @@
  *
  * A round ends once every member has answered or is gone. A member that hasn't opened the registry answers with a confirmation,
  * which shows that it hasn't just done so. While a round waits for a silent member, new holds are still found through the presence.
+ *
+ * A round also waits until this node has tried the nodes that its discovery lists. If that has never answered, the members are all
+ * that there is to go by, and a node without any gives up after a few seconds.
  */
 import type { NodeName } from "@gc/core/NodeName"
 import type { Entry } from "@gc/core/Presence"
@@ -20,6 +23,9 @@ const maxDelay = 100
 
 /** How long a new link may take to list its members, in milliseconds. In a cluster of two, it never does. */
 const listTimeout = 2_000
+
+/** How long a round of a node without members waits for the first answer of its discovery, in milliseconds. */
+const discoveryTimeout = 3_000
 
 /** Upper bounds on the bytes that a character takes in JSON, and on those that a key adds to a lookup or its answer. */
 const bytesPerCharacter = 6
@@ -36,8 +42,13 @@ interface Parts<A> {
   readonly calls: Calls
   /** The name that the nodes of the registry serve. */
   readonly name: string
-  /** Called as a round begins. Returns the function that gets the subjects which nobody holds, and all others, when it ends. */
-  readonly onRound: () => (missing: ReadonlyArray<A>, found: ReadonlySet<A>) => void
+  /** Returns the name of this node's discovery, if that has never answered. */
+  readonly awaitedDiscovery: () => string | undefined
+  /**
+   * Called as a round begins. Returns the function that gets the subjects for which it has found no holder, and all others, when
+   * it ends. If there may be a holder all the same, `doubt` says why.
+   */
+  readonly onRound: () => (missing: ReadonlyArray<A>, found: ReadonlySet<A>, doubt: string | undefined) => void
   readonly onFound: (subject: A, holder: Entry<number>) => void
 }
 
@@ -102,6 +113,7 @@ export class Lookups<A extends Keyed> {
   readonly #next = new Set<A>()
   #round: Round<A> | undefined
   #isScheduled = false
+  #hasJoined = false
 
   constructor(parts: Parts<A>) {
     this.#parts = parts
@@ -117,11 +129,19 @@ export class Lookups<A extends Keyed> {
     this.#next.delete(subject)
   }
 
-  /** Says which members the current round is waiting for. */
+  /** Notes that this node has tried the nodes that its discovery lists. */
+  onJoined(): void {
+    this.#hasJoined = true
+    if (this.#round !== undefined) this.#endIfAnswered(this.#round)
+  }
+
+  /** Says what the current round is waiting for. */
   describe(): string | undefined {
     const round = this.#round
     const awaited = round === undefined ? [] : this.#others.filter((node) => !this.#hasAnswered(round, node))
-    return awaited.length === 0 ? undefined : `waiting for ${awaited.slice(0, 3).join(" and ")}`
+    if (awaited.length > 0) return `waiting for ${awaited.slice(0, 3).join(" and ")}`
+    if (this.#hasJoined) return undefined
+    return this.#doubt() ?? "this node is still trying the nodes that its discovery lists"
   }
 
   close(): void {
@@ -133,6 +153,13 @@ export class Lookups<A extends Keyed> {
   get #others(): ReadonlyArray<string> {
     const { calls } = this.#parts
     return calls.members().filter((node) => node !== calls.node.self.name)
+  }
+
+  /** Says why this node can't know whether there are others, if that is so. */
+  #doubt(): string | undefined {
+    const discovery = this.#others.length === 0 ? this.#parts.awaitedDiscovery() : undefined
+    if (discovery === undefined) return undefined
+    return `the discovery ${discovery} has not answered yet, so this node knows no others that could hold the key; see the log for the cause`
   }
 
   #schedule(): void {
@@ -206,12 +233,16 @@ export class Lookups<A extends Keyed> {
     // A node that is still meeting the members doesn't know whom else to ask.
     const { now, timing } = this.#parts.calls.node
     if (timing.isJoining(Math.max(round.since, now() - listTimeout))) return
+    if (!this.#hasJoined && this.#parts.awaitedDiscovery() === undefined) return
+    const doubt = this.#doubt()
+    if (doubt !== undefined && now() < round.since + discoveryTimeout) return
     const { batches, found, onEnd, timer } = round
     this.#round = undefined
     timer?.interruptUnsafe()
     onEnd(
       batches.flatMap(({ subjects }) => subjects.filter((subject) => !found.has(subject))),
-      found
+      found,
+      doubt
     )
     this.#schedule()
   }
