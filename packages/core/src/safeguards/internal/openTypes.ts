@@ -10,25 +10,10 @@ import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
 import { peek } from "./foreign.ts"
 import { findLoss, JsonLoss, jsonWithin, lossOf } from "./jsonLoss.ts"
-import { copyWith, type Parts, type Rewriter, schemaParts, schemaRewriter } from "./schemaTree.ts"
-
-/** Returns the parts of a type, a field or a list of those, with their keys. Of a type with transformations, only the encoded side travels. */
-const partsOf = (node: object): Parts => {
-  if (SchemaAST.isAST(node) && node.encoding !== undefined) return [["encoding", node.encoding]]
-  const parts = schemaParts(node)
-  return Array.isArray(node) && node[0] instanceof SchemaAST.Link ? parts.slice(-1) : parts
-}
-
-const isOneOf = (node: object, tags: ReadonlyArray<string>): node is SchemaAST.AST =>
-  SchemaAST.isAST(node) && node.encoding === undefined && tags.includes(node._tag)
-
-const isLazy = (node: object): node is SchemaAST.Suspend => isOneOf(node, ["Suspend"])
+import { copyWith, isLazy, isOneOf, travellingParts, travellingRewriter } from "./schemaTree.ts"
 
 const withCheck = (ast: SchemaAST.AST, check: SchemaAST.Check<unknown>): SchemaAST.AST =>
   copyWith(ast, { checks: [...(ast.checks ?? []), check] })
-
-/** Returns a function that replaces the types and fields that travel. */
-const rewriting = (replace: (node: object) => object): Rewriter => schemaRewriter({ isLazy, partsOf, replace })
 
 const openTags = ["Unknown", "Any", "ObjectKeyword"]
 
@@ -36,12 +21,12 @@ const hasOpenType = (node: object, seen: Set<object>): boolean => {
   if (seen.has(node)) return false
   seen.add(node)
   if (isLazy(node)) return hasOpenType(node.thunk(), seen)
-  return isOneOf(node, openTags) || partsOf(node).some(([, part]) => hasOpenType(part, seen))
+  return isOneOf(node, openTags) || travellingParts(node).some(([, part]) => hasOpenType(part, seen))
 }
 
 const hasNoLoss = Schema.makeFilter(findLoss)
 
-const guardOpenTypes = rewriting((node) => (isOneOf(node, openTags) ? withCheck(node, hasNoLoss) : node))
+const guardOpenTypes = travellingRewriter((node) => (isOneOf(node, openTags) ? withCheck(node, hasNoLoss) : node))
 
 /** Returns `true` only if JSON keeps all the parts of a value that belong to open types. */
 type Screen = (value: unknown) => boolean
@@ -122,7 +107,7 @@ const requireField = (node: object): object =>
     : node
 
 /** Returns a schema that rejects `undefined` in a required field of an open type. */
-export const guardedForPlainJson = rewriting(requireField)
+export const guardedForPlainJson = travellingRewriter(requireField)
 
 const checksForJson: Readonly<Record<string, SchemaAST.Check<unknown>>> = {
   Unknown: isKept,
@@ -170,7 +155,7 @@ const passingOn = (union: SchemaAST.AST): SchemaAST.AST => {
 }
 
 /** Returns the schema to pass to `Schema.toCodecJson`, in which `Any` stands in for the other open types. */
-export const guardedForJson = rewriting((node) => {
+export const guardedForJson = travellingRewriter((node) => {
   if (isOneOf(node, ["Union"])) return passingOn(node)
   const check = isOneOf(node, openTags) ? checksForJson[node._tag] : undefined
   return check === undefined ? requireField(node) : withCheck(copyWith(Schema.Any.ast, { ...node, _tag: "Any" }), check)

@@ -20,19 +20,21 @@ const isSuspend = (node: object): node is SchemaAST.Suspend => SchemaAST.isAST(n
 
 export type Rewriter = <S extends Schema.Top>(schema: S) => S
 
+type Replace = (node: object, original: object) => object
+
 /** Decides what a rewriter does with each type, field, transformation and list of those. */
 interface Rules {
   /** Returns the parts to visit. By default, these are all of them. */
   readonly partsOf?: (node: object) => Parts
   /** Whether a node is a lazy type whose content is to be rewritten. By default, that of all lazy types is. */
   readonly isLazy?: (node: object) => node is SchemaAST.Suspend
-  /** Returns what takes the place of a node whose parts have been rewritten. */
-  readonly replace?: (node: object) => object
+  /** Returns what takes the place of a node whose parts have been rewritten. It may only resolve the lazy types of the `original`. */
+  readonly replace?: Replace
 }
 
 /** Returns a function that rewrites a schema from the leaves up. It only copies what leads to a change, or to a lazy type. */
 export const schemaRewriter = ({
-  isLazy = isSuspend,
+  isLazy: isRewritten = isSuspend,
   partsOf = schemaParts,
   replace = (node) => node
 }: Rules): Rewriter => {
@@ -42,8 +44,8 @@ export const schemaRewriter = ({
       const rewritten = rewrite(part)
       if (rewritten !== Reflect.get(node, key)) changes[key] = rewritten
     }
-    if (isLazy(node)) changes["thunk"] = () => rewrite(node.thunk())
-    return replace(Object.keys(changes).length === 0 ? node : copyWith(node, changes))
+    if (isRewritten(node)) changes["thunk"] = () => rewrite(node.thunk())
+    return replace(Object.keys(changes).length === 0 ? node : copyWith(node, changes), node)
   })
   return <S extends Schema.Top>(schema: S): S => {
     const ast = rewrite(schema.ast) as SchemaAST.AST
@@ -61,3 +63,20 @@ export const unionRewriter = (
       return schemaParts(types === undefined ? node : { ...node, types })
     }
   })
+
+/** Returns the parts of a type, a field or a list of those, with their keys. Of a type with transformations, only the encoded side travels. */
+export const travellingParts = (node: object): Parts => {
+  if (SchemaAST.isAST(node) && node.encoding !== undefined) return [["encoding", node.encoding]]
+  const parts = schemaParts(node)
+  return Array.isArray(node) && node[0] instanceof SchemaAST.Link ? parts.slice(-1) : parts
+}
+
+/** Whether a node is a type of one of these kinds, without a transformation. */
+export const isOneOf = (node: object, tags: ReadonlyArray<string>): node is SchemaAST.AST =>
+  SchemaAST.isAST(node) && node.encoding === undefined && tags.includes(node._tag)
+
+export const isLazy = (node: object): node is SchemaAST.Suspend => isOneOf(node, ["Suspend"])
+
+/** Returns a function that replaces the types and fields that travel. */
+export const travellingRewriter = (replace: Replace): Rewriter =>
+  schemaRewriter({ isLazy, partsOf: travellingParts, replace })

@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
 import { copyOfError, Oversize } from "../../../safeguards/internal/foreign.ts"
-import { jsonCodec } from "../../../safeguards/internal/jsonCodec.ts"
+import { encodedJsonCodec } from "../../../safeguards/internal/jsonCodec.ts"
 import { JsonLoss, jsonWithin } from "../../../safeguards/internal/jsonLoss.ts"
 
 /**
@@ -24,11 +24,14 @@ export interface JsonConversion {
 export const convertedPrefix = 32
 
 /** Returns the conversion of a schema, or `undefined` if JSON has all of its types. */
-export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConversion | undefined => {
+export const jsonConversion = (
+  schema: Schema.Codec<unknown, unknown>,
+  limit = Infinity
+): JsonConversion | undefined => {
   const encoded = Schema.toEncoded(schema)
   if (!hasNonJsonTypes(encoded.ast)) return undefined
   const matches = Schema.is(encoded)
-  const { decode, encode } = jsonCodec(encoded)
+  const { decode, encode } = encodedJsonCodec(schema)
   /** Returns the plain JSON of a value, if the schema accepts it. */
   const plainText = (value: unknown): string | Oversize | undefined => {
     try {
