@@ -8,6 +8,7 @@ import * as Tracer from "effect/Tracer"
 import { LRUCache } from "lru-cache"
 import type { CacheExtension } from "./cacheNode.ts"
 import type { Counts } from "./cacheMetrics.ts"
+import { CopyTimes } from "./copyTimes.ts"
 import { Doubts } from "./doubts.ts"
 import { all, type Invalidation } from "./keys.ts"
 import { type Host, Lookups } from "./lookups.ts"
@@ -16,12 +17,6 @@ import { Rechecks } from "./rechecks.ts"
 
 /** The shortest time after which a lookup counts as hanging, in milliseconds. */
 const minPatience = 30_000
-
-/** Only the copies of values with this many fields and items are timed. */
-const minTimedSize = 1_000
-
-/** A cache gets a warning once this many copies of one value in a row have each taken `slowCopy` milliseconds. */
-const [slowCopiesInARow, slowCopy] = [5, 1]
 
 interface Parts<A, E, R> {
   readonly name: string
@@ -41,7 +36,8 @@ interface Parts<A, E, R> {
 interface Entry<A> extends Checked {
   readonly value: AppValues.Snapshot<A>
   readonly expiresAt: number
-  slowCopies: number
+  /** Only the copies of a large value are timed. */
+  readonly copyTimes: CopyTimes | undefined
 }
 
 /** A key that is being looked up. */
@@ -74,20 +70,19 @@ export class LocalCache<A, E, R> {
       if (entry === undefined || wall >= entry.expiresAt || this.#dropIfAffected(key, entry)) return this.#miss(key)
       this.#parts.counts.hits++
       return Exit.succeed(
-        AppValues.sizeOfCopy(entry.value) < minTimedSize ? AppValues.copyOf(entry.value) : this.#timedCopy(entry)
+        entry.copyTimes === undefined ? AppValues.copyOf(entry.value) : this.#timedCopy(entry.value, entry.copyTimes)
       )
     })
   }
 
-  #timedCopy(entry: Entry<A>): A {
+  #timedCopy(value: AppValues.Snapshot<A>, times: CopyTimes): A {
     const startedAt = performance.now()
-    const copy = AppValues.copyOf(entry.value)
-    const took = performance.now() - startedAt
-    entry.slowCopies = took < slowCopy ? 0 : entry.slowCopies + 1
-    if (entry.slowCopies < slowCopiesInARow || this.#hasWarned) return copy
+    const copy = AppValues.copyOf(value)
+    const endedAt = performance.now()
+    if (!times.add(startedAt, endedAt) || this.#hasWarned) return copy
     this.#hasWarned = true
     const { extension, name } = this.#parts
-    const text = `a read of the cache ${name} takes ${took.toFixed(1)} ms, because each reader gets its own copy of a value with ${AppValues.sizeOfCopy(entry.value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
+    const text = `a read of the cache ${name} takes ${(endedAt - startedAt).toFixed(2)} ms, because each reader gets its own copy of a value with ${AppValues.sizeOfLargeCopy(value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
     extension.log("Warn", `cache copies ${name}`, text, { cache: name })
     return copy
   }
@@ -209,7 +204,8 @@ export class LocalCache<A, E, R> {
       if (this.#isStopped) return
       const wall = this.#parts.extension.timing.clock.currentTimeMillisUnsafe()
       const maxAge = Math.min(this.#parts.maxAge, this.#doubts.maxAgeOf(key, wall))
-      this.#values.set(key, { value, expiresAt: wall + maxAge, checked: this.#prefixes.last, slowCopies: 0 })
+      const copyTimes = AppValues.sizeOfLargeCopy(value) > 0 ? new CopyTimes() : undefined
+      this.#values.set(key, { value, expiresAt: wall + maxAge, checked: this.#prefixes.last, copyTimes })
     },
     onIdle: (key) => void this.#pending.delete(key),
     onStuck: () => {

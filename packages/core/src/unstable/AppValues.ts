@@ -22,4 +22,4 @@ export {
 } from "../safeguards/internal/foreign.ts"
 export { JsonLoss, jsonWithin, lossOf } from "../safeguards/internal/jsonLoss.ts"
 export { tooDeep } from "../safeguards/internal/nesting.ts"
-export { copyOf, sizeOfCopy, type Snapshot, snapshotOf } from "../safeguards/internal/snapshots.ts"
+export { copyOf, sizeOfLargeCopy, type Snapshot, snapshotOf } from "../safeguards/internal/snapshots.ts"

@@ -1,6 +1,6 @@
 import { Effect, Random } from "effect"
 import { describe, expect, it } from "vitest"
-import { copyOf, sizeOfCopy, snapshotOf } from "../../../src/safeguards/internal/snapshots.ts"
+import { copyOf, sizeOfLargeCopy, snapshotOf } from "../../../src/safeguards/internal/snapshots.ts"
 
 const copy = <A>(value: A): A => copyOf<A>(snapshotOf(value))
 
@@ -30,6 +30,8 @@ const generate = Effect.gen(function* () {
   }
   return parts[0] as object
 })
+
+const tableOf = (length: number) => Object.fromEntries(Array.from({ length }, (_, index) => [`text ${index}`, "Tea"]))
 
 describe("a snapshot", () => {
   it("keeps the properties of a date", () => {
@@ -69,18 +71,63 @@ describe("a snapshot", () => {
     const kept = [
       new Map(),
       Buffer.from("tea"),
-      new (class extends Array {})(),
+      new (class extends Array {
+        save() {}
+      })(),
+      Object.assign(new (class extends Array {})(), { save: () => {} }),
       new (class extends Date {})(),
       revoked.proxy
     ]
     expect(copy(kept).every((each, index) => each === kept[index] && copy(each) === each)).toBe(true)
   })
 
-  it("shares a frozen value or part, and counts only what it copies", () => {
+  it("shares a frozen value or part", () => {
     const texts = Object.freeze({ menu: Object.freeze({ open: "Open" }), at: new Date(7) })
     expect(copy(texts)).toBe(texts)
     expect(copy({ texts }).texts).toBe(texts)
-    expect([texts, { texts }, { a: [1, 2] }, 7].map((value) => sizeOfCopy(snapshotOf(value)))).toEqual([0, 1, 4, 0])
+  })
+
+  it("is large if it has to copy very many fields, or an object with many keys", () => {
+    const rows = (length: number) => Array.from({ length }, (_, id) => ({ id, name: "tea", price: 1, stock: 2 }))
+    const values = [7, rows(110), tableOf(100), Object.freeze(tableOf(300)), rows(200), { texts: tableOf(300) }]
+    expect(values.map((value) => sizeOfLargeCopy(snapshotOf(value)))).toEqual([0, 0, 0, 0, 1_001, 301])
+  })
+
+  it.for([Object.prototype, null])("copies an object with many keys exactly", (prototype) => {
+    const odd = { ...JSON.parse('{"__proto__":{"isAdmin":true},"7":[1]}'), [Symbol.for("tea")]: {}, none: undefined }
+    const original = Object.setPrototypeOf({ ...tableOf(300), ...odd }, prototype)
+    const snapshot = snapshotOf(original)
+    copyOf<typeof original>(snapshot)[7].push(2)
+    const second = copyOf<typeof original>(snapshot)
+    expect([Reflect.ownKeys(second), Object.getPrototypeOf(second)]).toEqual([Reflect.ownKeys(original), prototype])
+    expect([second[7], second.isAdmin, JSON.stringify(second)]).toEqual([[1], undefined, JSON.stringify(original)])
+    Object.defineProperty(original, "toJSON", { value: () => "hidden" })
+    expect(JSON.stringify(copy(original))).toBe('"hidden"')
+  })
+
+  it("copies the items of a subclass of Array without methods, and keeps its getters and hidden properties", () => {
+    let constructed = 0
+    class Base extends Array {
+      #count = ++constructed
+      get count() {
+        return this.#count
+      }
+      set count(count) {
+        this.#count = count
+      }
+    }
+    class Rows extends Base {}
+    const connection = { pid: 7 }
+    const original = Object.defineProperty(new Rows(), "state", { value: connection })
+    Object.assign(original, { 0: { price: 100 }, 2: { price: 200 }, page: { number: 1 } })
+    const snapshot = snapshotOf<any>(original)
+    const first = copyOf<any>(snapshot)
+    first[0].price = first.page.number = first.count = 0
+    first.pop()
+    const second = copyOf<any>(snapshot)
+    expect(second).toStrictEqual(original)
+    expect([second[0].price, second.page.number, Object.keys(second)]).toEqual([100, 1, ["0", "2", "page"]])
+    expect([first.count, second.count, constructed, second.state === connection]).toEqual([0, 1, 1, true])
   })
 
   it("handles any depth, also of frozen objects around one that isn't", () => {
