@@ -168,6 +168,8 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
     "core/Discovery orElse",
     "core/Discovery withLastGood",
     "core/Discovery readOptions",
+    "core/Discovery unwrapOptions",
+    "core/Discovery clusterTag",
     "node/Cluster Cluster.closeOnShutdown",
     "node/page LivePage.handler",
     "rpc/ClusterRpc callerOf",
@@ -185,4 +187,4 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
 
 /** The modules that have no places of their own: what plugins and tools are built from, and the packages that only take options. */
 export const otherModules =
-  /\/(internal|protocol)\/|^core\/(Address|Configuration|DiscoveryError|Extension|Field|NameResolver|NodeMetric|NodeName|Observer|Peer|Plugin|Program|Transport) |^node\/AdapterAccess |^(discovery-\w+|transport-\w+|effect-cluster|testkit|ui)\//
+  /\/(internal|protocol)\/|^core\/(Address|Configuration|Diagnostics|DiscoveryError|Extension|Field|LocalFile|NameResolver|Network|NodeMetric|NodeName|Observer|Peer|Plugin|Program|Transport) |^node\/AdapterAccess |^(discovery-\w+|transport-\w+|effect-cluster|testkit|ui)\//
