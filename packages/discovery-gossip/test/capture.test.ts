@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { clusterTag } from "@gc/core/protocol"
+import { clusterTag } from "@gc/core/Discovery"
 import { createDecipheriv, hkdfSync } from "node:crypto"
 import { decodeHeartbeat } from "../src/internal/libclusterFormat.ts"
 

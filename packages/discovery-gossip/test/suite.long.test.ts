@@ -1,7 +1,7 @@
 import * as Address from "@gc/core/Address"
 import * as NodeName from "@gc/core/NodeName"
 import type * as Peer from "@gc/core/Peer"
-import { clusterTag } from "@gc/core/protocol"
+import { clusterTag } from "@gc/core/Discovery"
 import * as Gossip from "@gc/discovery-gossip"
 import { discoverySuite } from "@gc/testkit/suites"
 import * as Effect from "effect/Effect"

@@ -1,4 +1,4 @@
-import { clusterTag } from "@gc/core/protocol"
+import { clusterTag } from "@gc/core/Discovery"
 import { assert, describe, expect, it } from "vitest"
 import {
   type BeaconHeader,

@@ -1,5 +1,5 @@
 import type { DiscoveryContext } from "@gc/core/Discovery"
-import { clusterTag } from "@gc/core/protocol"
+import { clusterTag } from "@gc/core/Discovery"
 import { nodeContext } from "@gc/harness/discovery"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
