@@ -31,7 +31,7 @@ describe("the peers that doctor checks", () => {
         const peers = Array.from({ length: 41 }, (_, index) => peer(index + 1))
         yield* examinePeers({
           peers: listedBy([seen("static", ...peers)]),
-          own: new Set(["127.0.0.1 1 "]),
+          own: [Address.make("tcp", "127.0.0.1", 1)],
           node: undefined,
           observer: { diagnose } as unknown as Observer,
           answered: true,
@@ -46,6 +46,25 @@ describe("the peers that doctor checks", () => {
       })
     ))
 
+  it("get a fix that names both ports if they refuse port 4370 while this node listens on another", () =>
+    run(
+      Effect.gen(function* () {
+        const steps: Diagnosis["steps"] = [
+          { step: "connect", ok: false, reason: "refused", detail: "", remedy: "wait" }
+        ]
+        const findings: Array<Finding> = []
+        yield* examinePeers({
+          peers: listedBy([seen("dns", peer(4370))]),
+          own: [Address.make("tcp", "127.0.0.1", 7000)],
+          node: undefined,
+          observer: { diagnose: () => Effect.succeed({ ok: false, steps }) } as unknown as Observer,
+          answered: true,
+          report: (finding) => Effect.sync(() => void findings.push(finding))
+        })
+        assert.match(findings[0]?.remedy ?? "", /port 7000 but dials port 4370.*DNS discovery's port option.*wait$/)
+      })
+    ))
+
   it("cause only a warning if they have the maximum number of observers", () =>
     run(
       Effect.gen(function* () {
@@ -54,7 +73,7 @@ describe("the peers that doctor checks", () => {
         const diagnosis: Diagnosis = { peer: "", address: undefined, ok: false, steps }
         yield* examinePeers({
           peers: listedBy([seen("static", peer(1))]),
-          own: new Set(),
+          own: [],
           node: undefined,
           observer: { diagnose: () => Effect.succeed(diagnosis) } as unknown as Observer,
           answered: true,
@@ -75,7 +94,7 @@ describe("the peers that doctor checks", () => {
           const findings: Array<Finding> = []
           yield* examinePeers({
             peers: [],
-            own: new Set(),
+            own: [],
             node: undefined,
             observer: { diagnose: () => Effect.never } as unknown as Observer,
             answered,
@@ -109,7 +128,7 @@ describe("the peers that doctor checks", () => {
         const other = { ...here, name: NodeName.make("b@emma") }
         yield* examinePeers({
           peers: listedBy([seen("gossip", other)]),
-          own: new Set(["127.0.0.1 1 "]),
+          own: [Address.make("tcp", "127.0.0.1", 1)],
           node: "a@rosa",
           observer: {} as unknown as Observer,
           answered: true,

@@ -3,6 +3,7 @@ import type { Diagnosis, DiagnosisStep } from "@gc/core/Cluster"
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import * as Findings from "@gc/core/unstable/Findings"
+import { withPortFix } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import type { Finding } from "./finding.ts"
 import type { Seen } from "../cluster/sources.ts"
@@ -71,7 +72,11 @@ const findingOf = (
 
 const since = (generation: number): string => new Date(generation).toISOString().replace(/\.\d+Z$/, "Z")
 
-const examinePeer = Effect.fnUntraced(function* ({ peer, sources }: Listed, observer: Observer) {
+const examinePeer = Effect.fnUntraced(function* (
+  { peer, sources }: Listed,
+  observer: Observer,
+  own: ReadonlyArray<Address.Address>
+) {
   const about = `${Peer.format(peer)} (${sources.join(", ")})`
   const diagnosis = yield* observer.diagnose(peer)
   const { node, steps } = diagnosis
@@ -83,18 +88,19 @@ const examinePeer = Effect.fnUntraced(function* ({ peer, sources }: Listed, obse
         : `${node.name} responds, and has been up since ${since(node.generation)}`
     return { peer, sources, diagnosis, finding: Findings.ok("peer", about, answer) } satisfies Examined
   }
-  return { peer, sources, diagnosis, finding: findingOf(about, broken, sources) } satisfies Examined
+  const finding = findingOf(about, withPortFix(broken, peer.address, own), sources)
+  return { peer, sources, diagnosis, finding } satisfies Examined
 })
 
 /** Formats a number of peers, such as `1 peer` or `2 peers`. */
 export const peerCountText = (peers: number): string => `${peers} ${peers === 1 ? "peer" : "peers"}`
 
 /**
- * Diagnoses every peer. `own` contains the keys of this node's addresses, from `addressKey`, and `node` is its name.
+ * Diagnoses every peer. `own` contains this node's addresses, and `node` is its name.
  */
 export const examinePeers = <E, R>(options: {
   readonly peers: ReadonlyArray<Listed>
-  readonly own: ReadonlySet<string>
+  readonly own: ReadonlyArray<Address.Address>
   readonly node: string | undefined
   readonly observer: Observer
   /**
@@ -106,7 +112,8 @@ export const examinePeers = <E, R>(options: {
 }): Effect.Effect<ReadonlyArray<Examined>, E, R> =>
   Effect.gen(function* () {
     const { node, observer, own, report } = options
-    const isHere = ({ peer: { address } }: Listed): boolean => address !== undefined && own.has(addressKey(address))
+    const ownKeys = new Set(own.map(addressKey))
+    const isHere = ({ peer: { address } }: Listed): boolean => address !== undefined && ownKeys.has(addressKey(address))
     const isOwn = (each: Listed): boolean => {
       const { name } = each.peer
       return each.peer.address === undefined ? name === node : isHere(each) && (name === undefined || name === node)
@@ -126,7 +133,7 @@ export const examinePeers = <E, R>(options: {
     }
     const examined = yield* Effect.forEach(
       others.slice(0, maxPeers),
-      (each) => Effect.tap(examinePeer(each, observer), ({ finding }) => report(finding)),
+      (each) => Effect.tap(examinePeer(each, observer, own), ({ finding }) => report(finding)),
       { concurrency }
     )
     if (others.length > maxPeers) {
