@@ -185,6 +185,7 @@ describe("a positive duration", () => {
     assert.deepStrictEqual(Result.getOrThrow(read("1 second", "lease")), Duration.seconds(1))
     assert.deepStrictEqual(Result.getOrThrow(read("24 hours", "lease")), Duration.days(1))
     assert.strictEqual(Result.getOrThrow(readAny("Infinity", "every")), Duration.infinity)
+    assert.deepStrictEqual(Result.getOrThrow(readAny("infinity", "every")), Duration.infinity)
   })
 
   it.each(["999 millis", "25 hours", "Infinity", 0, "soon"])("refuses %s outside of its bounds", (given) => {

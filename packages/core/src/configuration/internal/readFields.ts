@@ -64,7 +64,7 @@ const convert = ({ kind }: Field, value: unknown, path: Path, findings: Findings
     case "Secret":
       return Redacted.make(trimText(value as string))
     case "Duration":
-      return durationOf(value === "infinity" ? Infinity : value) ?? value
+      return durationOf(value) ?? value
     case "List":
     case "Record": {
       const items = readItems(kind.item, value as object, path, findings)
