@@ -17,6 +17,19 @@ const bindPort = (port: number) =>
     socket.bind(port, () => resume(Effect.succeed(socket)))
   })
 
+describe("ifAddr", () => {
+  it.live.each(["an address of this machine", "the group's address"])("lets nodes meet if it is %s", (kind) =>
+    Effect.gen(function* () {
+      const { multicastAddr, multicastIf, port } = yield* freeGroup
+      const options = kind === "the group's address" ? { ifAddr: multicastAddr, multicastIf } : { ifAddr: loopback }
+      const source = yield* Gossip.make({ multicastAddr, port, ...options })
+      const running = yield* run(source, contextOf("a", { port: 1 }))
+      yield* run(source, contextOf("b", { port: 2 }))
+      yield* untilLookup(running, textAt("b", 2))
+    })
+  )
+})
+
 describe("the port", () => {
   it.live("fails the lookup while another program uses it exclusively, and is retried", () =>
     Effect.gen(function* () {

@@ -6,6 +6,10 @@ export const familyOf = (text: string): "IPv4" | "IPv6" | undefined => {
   return isIPv6(text) && !text.includes("%") ? "IPv6" : undefined
 }
 
+/** Writes an IPv6 address without a zone in its shortest form, as the list of interfaces does. */
+export const canonical = (address: string): string =>
+  isIPv6(address) ? new URL(`udp://[${address}]`).hostname.slice(1, -1) : address
+
 /** Returns an IPv4 address as a number. */
 const numberOf = (address: string): number => address.split(".").reduce((value, part) => value * 256 + Number(part), 0)
 
