@@ -19,6 +19,7 @@
 import * as Duration from "effect/Duration"
 import * as Redacted from "effect/Redacted"
 import * as Result from "effect/Result"
+import { isSchedule } from "effect/Schedule"
 import {
   aDuration,
   asFlag,
@@ -559,6 +560,7 @@ export const object = <
   return field(about, { _tag: "Struct", words, struct }, "an object", (given, refuse, key) => {
     const word = words.find((each) => each === given)
     if (word !== undefined) return Result.succeed(word)
+    if (isSchedule(given)) return Result.fail({ key, value: "a Schedule", expected: about.expected, why: "" })
     return isRecord(given) ? struct.read(given, `${key}.`) : refuse("")
   })
 }

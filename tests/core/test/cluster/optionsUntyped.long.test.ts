@@ -11,6 +11,7 @@ import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import * as Redacted from "effect/Redacted"
+import * as Schedule from "effect/Schedule"
 import * as TestClock from "effect/testing/TestClock"
 import { addressOf, makeWorld } from "../support/world.ts"
 
@@ -51,6 +52,7 @@ const wrong: ReadonlyArray<readonly [options: object, key: string, value: string
   [{ reconnect: { initial: Infinity, max: Infinity } }, "reconnect.initial", "Infinity", "a finite duration"],
   [{ reconnect: { max: Infinity } }, "reconnect.max", "Infinity", "a finite duration"],
   [{ reconnect: { factor: "2" } }, "reconnect.factor", '"2"', "a number from 1 to 10"],
+  [{ reconnect: Schedule.forever }, "reconnect", "a Schedule", "{ initial, factor, max }"],
   [{ reconnect: [] }, "reconnect", "[]", "never"],
   [{ onRemoved: { disconnectAfter: Number.NaN } }, "onRemoved.disconnectAfter", "NaN", "a duration"],
   [{ onRemoved: { disconnectAfter: {} } }, "onRemoved.disconnectAfter", "{}", "a duration"],
