@@ -9,6 +9,7 @@ import * as Exit from "effect/Exit"
 import * as Schedule from "effect/Schedule"
 import * as Stream from "effect/Stream"
 import { within } from "../src/suites/internal/check.ts"
+import { exiting } from "../src/suites/internal/discovery/exiting.ts"
 import { leasing } from "../src/suites/internal/discovery/leasing.ts"
 import { discoverySections } from "../src/suites/internal/discovery/sections.ts"
 import { makeSubject } from "../src/suites/internal/discovery/subject.ts"
@@ -29,8 +30,8 @@ const capabilities: DiscoveryCapabilities.DiscoveryCapabilities = {
   polls: true
 }
 
-// leases.long.test.ts has the broken registries for the checks of leases.
-const sections = discoverySections.filter((section) => section !== leasing)
+// leases.long.test.ts has the broken registries for the checks of leases, and exiting.long.test.ts those that keep the process alive.
+const sections = discoverySections.filter((section) => section !== leasing && section !== exiting)
 const checks = new Map(sections.flatMap((section) => section.checks).map((check) => [check.name, check]))
 
 const silentCheck = "announces no node"

@@ -36,7 +36,8 @@ const summaryOf = (capabilities: DiscoveryCapabilities): string =>
  * The name of the suite includes a summary of the capabilities, which you can copy into your README.
  *
  * - The suite always checks that the first lookup returns `peers`, with or without the node's own address, even when several nodes
- *   run the discovery at once. It also checks that interrupting the discovery leaves nothing open.
+ *   run the discovery at once. It also checks that interrupting the discovery leaves nothing open, and that a running one lets
+ *   the process exit after a signal, for which there is `Network.track`.
  * - Its nodes `a`, `b` and `c` belong to the clusters `suite-a`, `suite-b` and `suite-c`, and `announced` has to count the nodes of
  *   all three. The nodes in the checks for `meets` all belong to `suite-a`, and have the addresses `127.0.0.1:4997` to
  *   `127.0.0.1:4999`.

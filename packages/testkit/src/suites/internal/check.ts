@@ -57,11 +57,17 @@ export const tick: Effect.Effect<void> = Effect.callback((resume) => {
   return Effect.sync(() => clearImmediate(immediate))
 })
 
-/** Waits before a condition is checked again, and leaves the processor to others. Its timer does not count as an open resource. */
-export const moment: Effect.Effect<void> = Effect.callback((resume) => {
-  const timer = setTimeout(() => resume(Effect.void), 2).unref()
-  return Effect.sync(() => clearTimeout(timer))
-})
+/** Waits with a timer that doesn't count as an open resource. A wait that is too long for a timer of Node.js never ends. */
+export const unreferencedSleep = (millis: number): Effect.Effect<void> =>
+  millis >= 2 ** 31
+    ? Effect.never
+    : Effect.callback((resume) => {
+        const timer = setTimeout(() => resume(Effect.void), millis).unref()
+        return Effect.sync(() => clearTimeout(timer))
+      })
+
+/** Waits before a condition is checked again, and leaves the processor to others. */
+export const moment: Effect.Effect<void> = unreferencedSleep(2)
 
 /** Waits until a condition holds. */
 export const until = (condition: () => boolean): Effect.Effect<void> =>

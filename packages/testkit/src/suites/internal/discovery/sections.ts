@@ -1,5 +1,6 @@
 import { announcing, unannouncing } from "./announcing.ts"
 import { changing, failing } from "./changing.ts"
+import { exiting } from "./exiting.ts"
 import { hanging } from "./hanging.ts"
 import { leasing } from "./leasing.ts"
 import { meeting } from "./meeting.ts"
@@ -12,6 +13,7 @@ export const discoverySections: ReadonlyArray<DiscoverySection> = [
   finalSet,
   openSet,
   polling,
+  exiting,
   changing,
   failing,
   hanging,
