@@ -19,6 +19,7 @@ import { requirePrograms } from "../interop/programs.mjs"
 import { deadline, run } from "./bounded.mjs"
 import { bundleProgram } from "./bundlers.mjs"
 import { internalsAreClosed, threeNodes, tryTwice } from "./clusters.mjs"
+import { useCopyOfDiscovery } from "./copy.mjs"
 import { runDocumentedPrograms, source as documentedPrograms } from "./documented.mjs"
 import { installGlobally } from "./global.mjs"
 import { runGuideInJest } from "./jest.mjs"
@@ -244,6 +245,16 @@ const check = async (folder) => {
     await together(
       useWithEffect({ external, folder, idOf, oldestEffect, own, registry, tools }),
       useWithPromises({ folder, registry, release, tools })
+    )
+    await step("build and run a copy of the DNS discovery without the private entry points of core", () =>
+      useCopyOfDiscovery({
+        key: "dns",
+        seeds: join(import.meta.dirname, "projects/copy/seeds.js"),
+        folder: join(folder, "copy"),
+        tarballs: join(folder, "tarballs"),
+        compiler: compilersOf(tools).newest,
+        env: registry.env
+      })
     )
     await step("upgrade an app with @gc/cli from the previous release, with npm and pnpm", () =>
       upgradeInPlace({ ...registry, ...release, folder: join(folder, "upgrade"), outside: env })
