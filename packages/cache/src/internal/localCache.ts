@@ -82,7 +82,7 @@ export class LocalCache<A, E, R> {
     if (!times.add(startedAt, endedAt) || this.#hasWarned) return copy
     this.#hasWarned = true
     const { extension, name } = this.#parts
-    const text = `a read of the cache ${name} takes ${(endedAt - startedAt).toFixed(2)} ms, because each reader gets its own copy of a value with ${AppValues.sizeOfLargeCopy(value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
+    const text = `the reads of the cache ${name} are slow, because each gets its own copy of a value with ${AppValues.sizeOfLargeCopy(value)} fields, which takes ${(endedAt - startedAt).toFixed(2)} ms; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
     extension.log("Warn", `cache copies ${name}`, text, { cache: name })
     return copy
   }
