@@ -29,6 +29,20 @@ describe("an unencrypted gossip beacon", () => {
     expect(Math.max(...sizes)).toBeLessThanOrEqual(maxBeaconBytes)
   })
 
+  it("has no field for addresses if there are none, or if none fits", () => {
+    const addresses = [`tcp://host:1/${"p".repeat(maxBeaconBytes)}`]
+    const head = readBeaconHeader(plain, tag, 0) as BeaconHeader
+    expect(plain.length - head.length).toBe(4 * 3 + "a@host".length + "orders".length + 2 * 8)
+    expect(encodeBeacon({ ...beacon, addresses }, { clusterTag: tag, label: "", key: undefined, counter: 1n })).toEqual(
+      plain
+    )
+  })
+
+  it("has a header that can be read without the content", () => {
+    const head = readBeaconHeader(plain, tag, 0) as BeaconHeader
+    expect(readBeaconHeader(plain.subarray(0, head.length), tag, 0)).toEqual(head)
+  })
+
   it("is refused if its header claims encryption", () => {
     const head = readBeaconHeader(plain, tag, 0) as BeaconHeader
     expect(openBeacon(plain, head, undefined)).toEqual(beacon)
@@ -62,6 +76,15 @@ describe("a beacon of a new sender", () => {
 })
 
 describe("an encrypted gossip beacon", () => {
+  it("fits into a packet together with its tag", () => {
+    const sizes = Array.from({ length: 140 }, (_, more) => {
+      const addresses = Array.from({ length: 8 }, () => `tcp://${"h".repeat(100 + more)}:1`)
+      const key = new Uint8Array(32)
+      return encodeBeacon({ ...beacon, addresses }, { clusterTag: tag, label: "", key, counter: 1n }).length
+    })
+    expect(Math.max(...sizes)).toBeLessThanOrEqual(maxBeaconBytes)
+  })
+
   it("can only be decrypted with the key of its sender", () => {
     const key = new Uint8Array(32).fill(1)
     const packet = encodeBeacon(beacon, { clusterTag: tag, label: "", key, counter: 1n })
