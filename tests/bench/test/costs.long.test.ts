@@ -16,7 +16,7 @@ describe("the benchmark's comparison with the last release", () => {
     ["schemas", schemas, 6],
     ["changed-schemas", changedSchemas, 1],
     // Unless it is published, the other build runs these sources too.
-    ["operations", (context: RunContext) => operations({ ...context, against: root }), 40]
+    ["operations", (context: RunContext) => operations({ ...context, against: root }), 41]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(

@@ -1,5 +1,6 @@
 /** The programs that take turns in `costs.ts`, and the labels of their operations. They only use what the last release has. */
 import { fileURLToPath } from "node:url"
+import type { Kind as AllKind } from "../cluster/roles/allCosts.ts"
 import type { Kind as CacheKind } from "../cluster/roles/cacheTurns.ts"
 import type { Kind as EffectKind } from "../cluster/roles/costs.ts"
 import type { Kind as EntityKind } from "../cluster/roles/entityCosts.ts"
@@ -11,6 +12,7 @@ import type { Kind as VersionKind } from "../cluster/roles/versionCosts.ts"
 
 interface Kinds {
   readonly costs: EffectKind
+  readonly allCosts: AllKind
   readonly typedCosts: TypedKind
   readonly cacheCosts: CacheKind
   readonly versionCosts: VersionKind
@@ -33,6 +35,7 @@ export const labels: Readonly<Record<Kind, string>> = {
   presenceUpdate: "a presence update",
   smallCall: "a call with 3 fields",
   smallRow: "a row with 3 fields",
+  allCall: "clients.all to three nodes",
   largeCall: "a call with 200 fields",
   largeRow: "a row with 200 fields",
   sparseCall: "a call with 3 of 200 optional fields",

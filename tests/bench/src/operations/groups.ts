@@ -48,6 +48,7 @@ export const groups: ReadonlyArray<Group> = [
   starts("@gc/node"),
   inTurns("Effect", planOf("costs", [...messages, "topicHandler", "channelHandler"], turnsAfter(2))),
   inTurns("Effect", planOf("costs", ["subscription"], turnsAfter(2))),
+  inTurns("Effect", planOf("allCosts", ["allCall"], turnsAfter(3))),
   inTurns("Effect", planOf("typedCosts", typedCalls, turnsAfter(1))),
   inTurns("Effect", planOf("cacheCosts", cache, turnsAfter(1))),
   inTurns("Effect", planOf("versionCosts", ["twoVersions"], turnsAfter(4))),
