@@ -3,7 +3,7 @@ import { cache } from "./cache/cache.ts"
 import { calls } from "./calls/calls.ts"
 import { changedSchemas, entities, schemas } from "./calls/costs.ts"
 import { corrections } from "./calls/overheads/corrections.ts"
-import { largeRows, ownRunners } from "./calls/overheads/overheads.ts"
+import { largeRows, ownRunners, tokens } from "./calls/overheads/overheads.ts"
 import { streams } from "./calls/streams.ts"
 import { typedCalls } from "./calls/typedCalls.ts"
 import { deploys } from "./deploys.ts"
@@ -53,6 +53,7 @@ export const sections: ReadonlyArray<NamedSection> = [
     run: operations
   },
   { name: "large-rows", about: "the CPU time of streamed rows of 10 KiB, beside plain HTTP", run: largeRows },
+  { name: "tokens", about: "the CPU time of single tokens in one stream and in 50, beside plain HTTP", run: tokens },
   { name: "own-runners", about: "the CPU time of an entity call, beside Effect's own runners", run: ownRunners },
   { name: "corrections", about: "the same without each group of corrections to Effect Cluster", run: corrections },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },

@@ -1,5 +1,5 @@
 /**
- * Compares the CPU time of large streamed rows with plain HTTP, and that of entity calls with Effect's own runners. Each
+ * Compares the CPU time of streamed rows and tokens with plain HTTP, and that of entity calls with Effect's own runners. Each
  * contestant has one process with both ends, and they take short turns as in `costs.ts`.
  */
 import type { Worker } from "@gc/harness/Worker"
@@ -71,6 +71,19 @@ export const largeRows: RunSection = sectionOf({
   rival: { name: "HTTP", role: "roles/httpRows.ts" },
   labels: rowLabels,
   turns: { warmUp: 1, measured: 10 }
+})
+
+export const tokenLabels = { alone: "a token of a lone stream", among50: "a token of one of 50 streams" } as const
+
+export const tokens: RunSection = sectionOf({
+  name: "tokens",
+  ofGc: [
+    { name: "@gc/node", role: "roles/nodeTokens.ts" },
+    { name: "gc with Effect", role: "roles/effectTokens.ts" }
+  ],
+  rival: { name: "HTTP", role: "roles/httpTokens.ts" },
+  labels: tokenLabels,
+  turns: { warmUp: 2, measured: 10 }
 })
 
 export const ownRunners: RunSection = sectionOf({
