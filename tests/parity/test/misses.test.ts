@@ -20,7 +20,7 @@ const caller: Code<() => Promise<unknown>> = {
   },
   effect: Effect.map(open, (devices) => () => {
     const call = devices.call("lamp", "on", { wait: false })
-    return Effect.runPromise(Effect.catch(call, ({ message }) => Effect.succeed(message)))
+    return Effect.runPromise(Effect.match(call, { onSuccess: String, onFailure: ({ message }) => message }))
   })
 }
 

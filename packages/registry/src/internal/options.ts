@@ -35,7 +35,7 @@ export const callOptions = Field.struct({
   }),
   wait: Field.flag({
     description:
-      "Whether to wait for a holder if nobody holds the key. With `false`, gc asks the members instead, and fails with `NotHeld` as soon as all of them have answered.",
+      "Whether to wait for a holder if nobody holds the key. With `false`, gc asks the members instead, and fails with `NotHeld` as soon as all of them have answered. A new node first tries the nodes that its discovery lists. If it is alone because that has never answered, the call fails with `NoAnswer` after a few seconds.",
     default: true
   })
 })

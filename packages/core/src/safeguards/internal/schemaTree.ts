@@ -33,7 +33,7 @@ interface Rules {
 }
 
 /** Returns a function that rewrites a schema from the leaves up. It only copies what leads to a change, or to a lazy type. */
-export const schemaRewriter = ({
+const schemaRewriter = ({
   isLazy: isRewritten = isSuspend,
   partsOf = schemaParts,
   replace = (node) => node

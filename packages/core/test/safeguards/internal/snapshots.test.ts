@@ -120,11 +120,11 @@ describe("a snapshot", () => {
     const connection = { pid: 7 }
     const original = Object.defineProperty(new Rows(), "state", { value: connection })
     Object.assign(original, { 0: { price: 100 }, 2: { price: 200 }, page: { number: 1 } })
-    const snapshot = snapshotOf<any>(original)
-    const first = copyOf<any>(snapshot)
+    const snapshot = snapshotOf(original)
+    const first = copyOf(snapshot)
     first[0].price = first.page.number = first.count = 0
     first.pop()
-    const second = copyOf<any>(snapshot)
+    const second = copyOf(snapshot)
     expect(second).toStrictEqual(original)
     expect([second[0].price, second.page.number, Object.keys(second)]).toEqual([100, 1, ["0", "2", "page"]])
     expect([first.count, second.count, constructed, second.state === connection]).toEqual([0, 1, 1, true])

@@ -7,7 +7,7 @@ import { jsonValues } from "../../../src/safeguards/internal/jsonValues.ts"
 const { NullishOr, NullOr, optional, optionalKey, String: Text, Struct } = Schema
 
 /** Each carrier returns the text that it sends, and the value that arrives. */
-const carriers: Record<string, (schema: any, value: unknown) => readonly [string, unknown]> = {
+const carriers = {
   "a topic or a presence": (schema, value) => {
     const { parse, stringify } = jsonValues(schema)
     const text = stringify(value, Infinity) as string
@@ -32,7 +32,7 @@ const companions = [
 ] as const
 
 /** Puts a struct somewhere in a schema. Returns that schema, and functions that put a value there and take it out again. */
-const places: Record<string, (inner: any) => readonly [any, (value: any) => unknown, (outer: any) => any]> = {
+const places = {
   "the root": (inner) => [inner, (value) => value, (outer) => outer],
   "an array": (inner) => [Schema.Array(inner), (value) => [value], (outer) => outer[0]],
   "a record": (inner) => [Schema.Record(Text, inner), (a) => ({ a }), (outer) => outer.a],
@@ -44,7 +44,7 @@ const places: Record<string, (inner: any) => readonly [any, (value: any) => unkn
     return [Change, (value) => new Change(value), (outer) => outer]
   },
   "a recursive type": (inner) => {
-    const Tree: any = Struct({ leaf: optionalKey(inner), next: optionalKey(Schema.suspend(() => Tree)) })
+    const Tree = Struct({ leaf: optionalKey(inner), next: optionalKey(Schema.suspend(() => Tree)) })
     return [Tree, (leaf) => ({ next: { next: { leaf } } }), (outer) => outer.next.next.leaf]
   }
 }
@@ -77,8 +77,8 @@ describe.each(Object.entries(carriers))("an undefined field on %s", (_, carry) =
     ["reads null as undefined", optionalKey(Schema.Union([Schema.Undefined, Schema.Null]))],
     ["has a default", optional(NullOr(Text)).pipe(Schema.withDecodingDefaultKey(Effect.succeed("Ada")))],
     ["is required and has a default", NullishOr(Text).pipe(Schema.withDecodingDefaultKey(Effect.succeed("Ada")))]
-  ])("is written as Effect does if it %s", (_kind, nick: any) => {
-    const [schema, value] = [Struct({ at: Schema.Date, nick }) as any, { at: new Date(7), nick: undefined }]
+  ])("is written as Effect does if it %s", (_kind, nick) => {
+    const [schema, value] = [Struct({ at: Schema.Date, nick }), { at: new Date(7), nick: undefined }]
     expect(carry(schema, value)[0].trim()).toBe(JSON.stringify(Schema.encodeSync(Schema.toCodecJson(schema))(value)))
   })
 })
