@@ -600,3 +600,20 @@ describe("the label of a node with a generated name", () => {
     assert.deepStrictEqual(labels(), ["web", undefined, "web (pid 8)", "web (44444444)"])
   })
 })
+
+describe("a leader that has left", () => {
+  it("isn't announced as the leader again because another node still lists it as running its job", () => {
+    const overview = meshOf("a", "b")
+    const updated = (metadata: Member["metadata"]): ClusterEvent => ({
+      _tag: "Updated",
+      member: member("b", 1, { metadata })
+    })
+    for (const by of ["a@a", "b@b"]) overview.onEvent(by, updated({ "oldest.report": "1 runs" }), 1_000)
+    overview.state(1_000)
+    overview.onEvent("b@b", updated({}), 2_000)
+    overview.state(2_000)
+    overview.onLinkEnd("b@b", true, 2_100)
+    const { happened, jobs } = overview.state(2_100).state
+    assert.deepStrictEqual([happened.map(({ kind }) => kind), jobs["report"]?.leaders], [["leader", "left"], []])
+  })
+})

@@ -3,7 +3,7 @@
  *
  * There are two kinds of observation: a node's fresh report (`reports.ts`), and the server's latest diagnosis of an address.
  *
- * - A node is a member while a fresh report lists it.
+ * - A node is a member while a fresh report lists it, unless it has left.
  * - It is down if it is no member, and either a node has declared it down or its address refuses connections.
  * - If it has merely dropped out of the fresh reports, its state is unknown, because the server may be the one that is cut off.
  * - When the server stops watching, all observations expire (`onWatch`). The events stay, and the gap in them is marked.
@@ -545,7 +545,10 @@ export class Overview {
   /** The present state, and the time at which it changes even if nothing is reported. */
   state(at: number): { readonly state: Omit<State, "isSettled">; readonly until: number } {
     const found = this.#reports.members()
-    for (const [name, member] of found) if (this.#isSuperseded(member)) found.delete(name)
+    // The reports that still list a node that has left are out of date, and so is what they say about its jobs.
+    for (const [name, member] of found) {
+      if (this.#incidents.has("left", member) || this.#isSuperseded(member)) found.delete(name)
+    }
     this.#markChanges(found, at)
     if (found.size > 0 || this.#present.size > 0) this.#informedAt = at
     this.#present = found
