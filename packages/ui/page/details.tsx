@@ -15,6 +15,7 @@ import {
   bytes,
   count,
   figure,
+  hostOf,
   list,
   millis,
   type Part,
@@ -47,7 +48,7 @@ const lines = (texts: ReadonlyArray<string | undefined>): ReadonlyArray<Part> =>
 
 const processOf = ({ known }: Shown, name: string): ReadonlyArray<Part> => {
   const process = known.processes.get(name)
-  if (process === undefined) return ["unknown"]
+  if (process === undefined) return ["on ", { text: hostOf(name) }, ", with an unknown pid"]
   const { hostname, pid, runtime, script } = process
   return [
     ...(script === "" ? [] : [{ text: script }, ", "]),

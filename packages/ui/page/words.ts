@@ -103,17 +103,18 @@ export const abbreviate = (labels: ReadonlyArray<string>, most: number): Readonl
 }
 
 const baseOf = (name: string): string => name.split("@")[0] ?? ""
-const hostOf = (name: string): string => name.split("@").slice(1).join("@")
+export const hostOf = (name: string): string => name.split("@").slice(1).join("@")
 
 /**
- * Creates the function that returns what the page calls a node. A node with a generated name has a label from the server.
- * Other names are shortened to the part before or after the `@`, if that keeps them distinct.
+ * Creates the function that returns what the page calls a node. A node with a generated name has a label from the server. If its
+ * process is unknown, it keeps its whole name, because only the host in it means anything. Other names are shortened to the part before or after the `@`, if that keeps them distinct.
  */
 export const labeller = (
   names: ReadonlyArray<string>,
   processes: ReadonlyMap<string, { readonly label?: string }>
 ): ((name: string) => string) => {
-  const labelOf = (name: string) => processes.get(name)?.label
+  const labelOf = (name: string): string | undefined =>
+    processes.get(name)?.label ?? (/^node-[\da-f]{8}@/.test(name) ? name : undefined)
   const all = [...new Set(names)].filter((name) => name.includes("@"))
   const taken = new Set(all.map(labelOf))
   const named = all.filter((name) => labelOf(name) === undefined)

@@ -8,6 +8,9 @@ interface Entry {
   process: Process
 }
 
+/** The number of processes beyond which those that the page doesn't show are forgotten. */
+const maxEntries = 1_024
+
 /** Remembers the process of each node, and labels the nodes that have a generated name with their host name. */
 export class Processes {
   readonly #entries = new Map<string, Entry>()
@@ -27,7 +30,7 @@ export class Processes {
   }
 
   /**
-   * Returns the processes of the nodes that the page shows, and forgets all others. `listed` contains the nodes in the
+   * Returns the processes of the nodes that the page shows. Others may yet turn out to have crashed. `listed` contains the nodes in the
    * table, whose labels have to differ. Only members get a new label, so a node that is down keeps its last one.
    */
   current(
@@ -35,9 +38,10 @@ export class Processes {
     listed: ReadonlySet<string>,
     isMentioned: (name: string) => boolean
   ): ReadonlyArray<readonly [name: string, process: Process]> {
+    const isShown = (name: string): boolean => listed.has(name) || isMentioned(name)
     const counts = new Map<string, number>()
     for (const [name, { id, process }] of this.#entries) {
-      if (!listed.has(name) && !isMentioned(name)) this.#entries.delete(name)
+      if (this.#entries.size > maxEntries && !isShown(name)) this.#entries.delete(name)
       if (!listed.has(name) || id === undefined) continue
       for (const label of labelsOf(process)) counts.set(label, (counts.get(label) ?? 0) + 1)
     }
@@ -48,7 +52,7 @@ export class Processes {
         labelsOf(entry.process).find((each) => counts.get(each) === 1) ?? `${entry.process.hostname} (${entry.id})`
       if (label !== entry.process.label) entry.process = { ...entry.process, label }
     }
-    return [...this.#entries].map(([name, { process }]) => [name, process])
+    return [...this.#entries].flatMap(([name, { process }]) => (isShown(name) ? [[name, process]] : []))
   }
 }
 
