@@ -445,13 +445,23 @@ describe("a node that was gone before the server began to watch", () => {
 
   it.each([
     ["has left", { ended: "left", isMissed: false }, now],
-    ["has been replaced", { isReplaced: true, isMissed: false }, now],
+    ["was replaced long ago", { isReplaced: true, isMissed: false }, 700_000],
     ["went down long ago", {}, 700_000]
   ] as const)("isn't shown if no source lists it, and it %s", (_, more, at) => {
     const overview = meshOf("a")
+    overview.state(at)
     overview.onPeers("a@a", [{ ...former, ...more }])
     const { absent, happened } = refuse(overview, at)
     assert.deepStrictEqual([Object.keys(absent), happened], [[], []])
+  })
+
+  it("has one event, and isn't missing, if it has been replaced", () => {
+    const overview = meshOf("a")
+    for (const at of [now, now + 60_000]) {
+      overview.onPeers("a@a", [{ ...former, isReplaced: true, isMissed: false }])
+      const { absent, happened } = refuse(overview, at)
+      assert.deepStrictEqual([Object.keys(absent), happened.map(({ kind }) => kind)], [[], ["down"]])
+    }
   })
 
   it.each([

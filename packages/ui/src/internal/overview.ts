@@ -417,6 +417,7 @@ export class Overview {
     const added = this.#formerMembers.add(by, peers)
     // These were taken for peers that have never joined, so they need another diagnosis.
     for (const name of added) this.#gone.delete(name)
+    for (const { isReplaced, name = "" } of peers) if (isReplaced === true) this.#addCrash(name)
     return added.length > 0
   }
 
@@ -442,8 +443,9 @@ export class Overview {
     if (ok || found === undefined) {
       if (this.#gone.get(key)?.was === "never") this.#gone.delete(key)
       // Another node has taken the address of a former member.
-      if (node?.name !== key && this.#formerMembers.get(key) !== undefined) this.#dropGone(key)
-      return
+      if (node?.name === key || this.#formerMembers.get(key) === undefined) return
+      this.#addCrash(key)
+      return this.#dropGone(key)
     }
     const former = this.#formerMembers.get(key)
     if (former !== undefined && !this.#gone.has(key)) this.#markFormer(former, at)
@@ -486,6 +488,16 @@ export class Overview {
     const among = this.#present.size + this.#recentlyLost(at).length
     const cause = was === "left" ? leaving : { why: "the other nodes have declared it down." }
     this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among, isHearsay: true })
+    this.#addFormerEvent({ name, since, was })
+  }
+
+  /** Records the recent crash of a former member that isn't shown as missing, because another node has taken its place. */
+  #addCrash(name: string): void {
+    const former = this.#formerMembers.get(name)
+    if (former?.was === "down" && (this.#at ?? 0) < former.since + downFor) this.#addFormerEvent(former)
+  }
+
+  #addFormerEvent({ name, since, was }: Pick<FormerMember, "name" | "since" | "was">): void {
     // What has happened before the latest time without observation is among the events already.
     if (since < (this.#incidents.gaps().at(-1)?.from ?? -Infinity)) return
     this.#incidents.add(undefined, was, this.#known.get(name) ?? { name, instance: "" }, since, undefined)

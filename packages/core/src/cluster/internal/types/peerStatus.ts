@@ -93,7 +93,7 @@ export interface PeerStatus {
   readonly nextTryAt?: number | undefined
   /** Why the node isn't trying to connect, and what would make it try again. It is only set in the `held` state. */
   readonly heldBecause?: string | undefined
-  /** Set for a lost member if a new node has joined in its place. */
+  /** Set for a member that is down if a new node has joined in its place. An observer sees it for 10 minutes, even if discovery has dropped it. */
   readonly isReplaced?: boolean | undefined
   /**
    * Set if the peer has gone down in the last 10 minutes without being disconnected, and no new node has joined in its place. Only an
