@@ -5,8 +5,8 @@ import { useShown } from "./shown.ts"
 import { Card, type Column, type Row } from "./table.tsx"
 import { list, plain, when } from "./words.ts"
 
-const lastRunOf = ({ hasFailed, isStored, last }: Schedule, now: number): string => {
-  if (hasFailed) return "last run failed"
+const lastRunOf = ({ hasFailed, isStored, last }: Schedule, { failure }: Job, now: number): string => {
+  if (hasFailed || failure?.due !== undefined) return "last run failed"
   if (!isStored) return "last run not stored"
   // Without `lastRun`, a new leader doesn't know when the previous one ran the schedule.
   return last === undefined ? "none known" : when(last, now)
@@ -44,7 +44,7 @@ export const Jobs = (): VNode => {
         {hasFailures && <Cell value={failure ? failureOf(failure, known.at) : none} alarm={failure !== undefined} />}
         {hasSchedules && (
           <>
-            <Cell value={schedule ? lastRunOf(schedule, known.at) : none} alarm={schedule?.isStored === false} />
+            <Cell value={schedule ? lastRunOf(schedule, job, known.at) : none} alarm={schedule?.isStored === false} />
             <Cell value={schedule ? nextRunOf(schedule, known.at) : none} />
           </>
         )}

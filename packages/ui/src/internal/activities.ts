@@ -80,6 +80,7 @@ const nameOf = (problem: Rates.Problem): string => {
 const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | "fix"> => {
   const marked: Array<Part> = []
   const mark = (part: Part) => `\n${marked.push(part) - 1}\n`
+  const markText = (text: string): string => text && mark({ text })
   const hasRow = problem.kind === "failing" || problem.kind === "dropping"
   const { detail, fix, headline } = Rates.describe(
     {
@@ -91,7 +92,11 @@ const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | 
           (nameOf(problem).startsWith("rpc.") ? "rpc." : "") +
           mark(hasRow ? { key: nameOf(problem) } : { text: problem.name })
       }),
-      ...("version" in problem && problem.version !== undefined && { version: mark({ text: problem.version }) })
+      ...("version" in problem && problem.version !== undefined && { version: mark({ text: problem.version }) }),
+      ...("versions" in problem &&
+        problem.versions !== undefined && {
+          versions: { failed: markText(problem.versions.failed), current: markText(problem.versions.current) }
+        })
     },
     (name) => mark({ name })
   )

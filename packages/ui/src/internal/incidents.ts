@@ -70,6 +70,8 @@ export class Incidents {
   #jobs: ReadonlyMap<string, { readonly isRunning: boolean; readonly latest: string | undefined }> | undefined
   /** The jobs that an event has called failing, and since when each of them has no longer seemed to be. */
   readonly #failing = new Map<string, number | undefined>()
+  /** For those that are schedules, the time at which the failed run was due. */
+  readonly #failedRuns = new Map<string, number>()
 
   /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
   add(
@@ -167,15 +169,19 @@ export class Incidents {
       if (failure === undefined) continue
       if (!this.#failing.has(job)) this.#addFailure(job, failure, at)
       this.#failing.set(job, undefined)
+      if (failure.due !== undefined) this.#failedRuns.set(job, failure.due)
     }
     for (const [job, since = at] of this.#failing) {
-      const { failure, leaders = [] } = jobs[job] ?? {}
+      const { failure, leaders = [], schedule } = jobs[job] ?? {}
       const [name] = leaders
       if (failure !== undefined) continue
       // A failure is briefly in no report when its node goes away, and says nothing new while nobody runs the job.
-      this.#failing.set(job, name === undefined && job in jobs ? undefined : since)
+      // The members also forget a failed run if they all restart, so a schedule has to report a run since.
+      const hasRun = (schedule?.last ?? 0) >= (this.#failedRuns.get(job) ?? 0)
+      this.#failing.set(job, (name === undefined || !hasRun) && job in jobs ? undefined : since)
       if (this.#failing.get(job) === undefined || !expires(since + failureDelay)) continue
       this.#failing.delete(job)
+      this.#failedRuns.delete(job)
       if (name !== undefined) this.#push({ ...ofJob("working", name, since), handover: { job } })
     }
   }

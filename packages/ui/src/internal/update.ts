@@ -132,7 +132,12 @@ export interface Job {
   /** Set if it is a problem that the job has no leader. If no candidate remains, `lost` contains the last one. */
   readonly leaderless?: { readonly since: number; readonly lost: ReadonlyArray<string> }
   /** Set if the job is failing, with the node and the time of its last error. A report of very many jobs can lack the time. */
-  readonly failure?: { readonly node: string; readonly at?: number }
+  readonly failure?: {
+    readonly node: string
+    readonly at?: number
+    /** The time at which the run was due, if a run of a schedule has failed. */
+    readonly due?: number
+  }
   /** Set if the job is a schedule, and its leader has reported it. */
   readonly schedule?: Schedule
 }

@@ -11,5 +11,5 @@
  * @since 0.5.0
  */
 export { type Figures, History, maxReportAge } from "../internal/rates/history.ts"
-export { describe, type Problem } from "../internal/rates/problems.ts"
+export { describe, describeVersions, type Problem } from "../internal/rates/problems.ts"
 export type { CacheRow, CallOnNode, CallRow, TopicsOnNode, TopicsRow } from "../internal/rates/rows.ts"

@@ -3,6 +3,7 @@ import type { Member } from "@gc/core/Member"
 import { type JobStatus, jobsOf, type Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import * as Findings from "@gc/core/unstable/Findings"
+import { describeVersions } from "@gc/ui/unstable/Rates"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import { secondOf } from "../listings.ts"
@@ -38,7 +39,10 @@ const checkLeader = ({ leaderless, name }: JobStatus): ReadonlyArray<Finding> =>
 const checkFailure = ({ failure, name }: JobStatus): ReadonlyArray<Finding> => {
   if (failure === undefined) return []
   const when = failure.at === undefined ? "" : ` at ${secondOf(failure.at)}`
-  const detail = `the job is failing, and had its last error on ${failure.node}${when}`
+  const detail =
+    failure.versions === undefined
+      ? `the job is failing, and had its last error on ${failure.node}${when}`
+      : `the job's last run failed on ${failure.node}${when} ${describeVersions(failure.versions)}`
   return [warn(name, "job_failing", detail, "find the error in that node's log")]
 }
 

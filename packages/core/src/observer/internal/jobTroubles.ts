@@ -34,9 +34,14 @@ export const withTroubles = (
     }
   }
   // The metadata also has the failure while a schedule is moving, and names the node on which the run has failed.
-  for (const [name, { at, node }] of members.flatMap(({ metadata }) => [...readFailedRuns(metadata)])) {
+  for (const [name, { appVersion: failed = "", at, due, node }] of members.flatMap(({ metadata }) => [
+    ...readFailedRuns(metadata)
+  ])) {
     const job = jobs.get(name)
-    if (job !== undefined && at >= (job.failure?.at ?? 0)) jobs.set(name, { ...job, failure: { node, at } })
+    if (job === undefined || at < (job.failure?.at ?? 0)) continue
+    const next = members.find((member) => member.name === (job.leaders[0] ?? job.waiting[0]))
+    const current = next === undefined ? failed : (next.appVersion ?? "")
+    jobs.set(name, { ...job, failure: { node, at, due, ...(current !== failed && { versions: { failed, current } }) } })
   }
   return [...jobs.values()].toSorted((one, other) => (one.name < other.name ? -1 : 1))
 }

@@ -13,7 +13,7 @@
  *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
  */
 import type { Member } from "@gc/core/Member"
-import { jobsOf } from "@gc/core/Observer"
+import { type JobStatus, jobsOf } from "@gc/core/Observer"
 import { entityCalls } from "@gc/core/unstable/Calls"
 import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
@@ -118,6 +118,8 @@ interface FailingJob {
   readonly kind: "failingJob"
   readonly name: string
   readonly period: number
+  /** Set if a schedule hasn't run since it has got another version. */
+  readonly versions?: NonNullable<JobStatus["failure"]>["versions"]
   readonly nodes: ReadonlyArray<string>
 }
 
@@ -242,7 +244,10 @@ const failingJobsOf = (samples: ReadonlyArray<Sample>, period: number): Readonly
       report.failingJobs.includes(name) ? [node] : []
     )
     // A new leader reports the failed run of a schedule too, but the error is in the log of the previous one.
-    return [{ kind: "failingJob", name, period, nodes: nodes.includes(failure.node) ? nodes : [failure.node] }]
+    const { node, versions } = failure
+    return [
+      { kind: "failingJob", name, period, nodes: nodes.includes(node) ? nodes : [node], ...(versions && { versions }) }
+    ]
   })
 }
 
@@ -309,6 +314,12 @@ const causeOf = ({ cause, meanTime = 0 }: Failing): string => {
   if (cause === "cancelled")
     return ` Most were cancelled or timed out. On average, the handler ran for ${counted(meanTime, "millisecond")}.`
   return cause === "unserved" ? " Most reached no handler." : ""
+}
+
+/** Says with which version a schedule has failed, and with which it has yet to run. */
+export const describeVersions = ({ current, failed }: NonNullable<FailingJob["versions"]>): string => {
+  const [before, now] = [failed, current].map((each) => (each === "" ? "an unspecified version" : `version ${each}`))
+  return `with ${before}, and it hasn't run with ${now} yet`
 }
 
 const lossWords = (cause: string, where: string): readonly [why: string, fix: string] => {
@@ -393,6 +404,13 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
       headline: `The cache ${problem.name} is failing on ${where}`,
       detail: `The lookup of the cache ${problem.name} failed ${counted(problem.failures, "time")} on ${where} in ${period}.`,
       fix: "Check the database or service that the lookup reads. The readers have received the error."
+    }
+  }
+  if (problem.kind === "failingJob" && problem.versions !== undefined) {
+    return {
+      headline: `${problem.name} hasn't run since it failed`,
+      detail: `The latest run of the job ${problem.name} failed on ${where} ${describeVersions(problem.versions)}.`,
+      fix: "Find the error in that node's log, unless you have fixed it. This warning ends when a run succeeds."
     }
   }
   if (problem.kind === "failingJob") {

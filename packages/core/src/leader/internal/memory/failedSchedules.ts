@@ -3,8 +3,8 @@
  * `LeaderlessJobs`, it is only for the tools and the metrics.
  *
  * While a schedule has a leader, that member's metadata is the truth, and all others copy it. While it has none, they keep their copy,
- * and the oldest member publishes it for the nodes that start later. The next leader inherits the failure, unless it has another
- * `appVersion`. The failure is forgotten after a successful run, or together with its job.
+ * and the oldest member publishes it for the nodes that start later. The next leader inherits the failure. If it has another
+ * `appVersion`, it leaves the failure out of its metrics, so that a repaired monthly job doesn't alert for a month. The failure is forgotten after a successful run, or together with its job.
  */
 import type { Member } from "../../../nodes/Member.ts"
 import { remember } from "../../../protocol/wire/remember.ts"
@@ -37,14 +37,15 @@ class FailedSchedules {
     }
   }
 
-  /** Notes that this node has become the leader, and returns the failure that it inherits. */
+  /** Notes that this node has become the leader, and returns the failure that its metrics have to show. */
   onTermStarted(name: string): FailedRun | undefined {
     this.#led.add(name)
     const failure = this.#failures.get(name)
     if (failure === undefined) return undefined
-    this.#set(name, failure.appVersion === this.#self?.appVersion ? failure : undefined)
+    const isOutdated = failure.isOutdated || failure.appVersion !== this.#self?.appVersion
+    this.#set(name, { ...failure, isOutdated })
     this.onChange()
-    return this.#failures.get(name)
+    return isOutdated ? undefined : failure
   }
 
   onTermEnded(name: string): void {
@@ -52,8 +53,8 @@ class FailedSchedules {
     if (this.#failures.has(name)) this.#vacated.add(name)
   }
 
-  onFailure(name: string, run: Omit<FailedRun, "appVersion">): void {
-    this.#set(name, { ...run, appVersion: this.#self?.appVersion })
+  onFailure(name: string, run: Pick<FailedRun, "at" | "due" | "node">): void {
+    this.#set(name, { ...run, appVersion: this.#self?.appVersion, isOutdated: false })
     this.onChange()
   }
 

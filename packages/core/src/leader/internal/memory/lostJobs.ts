@@ -16,12 +16,14 @@ export interface FailedRun {
   readonly due: number
   readonly node: string
   readonly appVersion: string | undefined
+  /** Whether the schedule has since had a leader with another `appVersion`. From then on, only the tools show the failure. */
+  readonly isOutdated: boolean
 }
 
 type Row = readonly [
   job: string,
   at: number,
-  what: Lost["how"] | "failed",
+  what: Lost["how"] | "failed" | "outdated",
   node: string,
   generationOrDue: number,
   appVersion: string | null
@@ -42,7 +44,8 @@ export const writeEntry = (
   }
   for (const [job, { candidate, how, since }] of lost)
     add([job, since, how, candidate.name, candidate.generation, candidate.appVersion ?? null])
-  for (const [job, { appVersion, at, due, node }] of failed) add([job, at, "failed", node, due, appVersion ?? null])
+  for (const [job, { appVersion, at, due, isOutdated, node }] of failed)
+    add([job, at, isOutdated ? "outdated" : "failed", node, due, appVersion ?? null])
   return rows.length === 0 ? undefined : JSON.stringify(rows)
 }
 
@@ -53,7 +56,7 @@ const isRow = (row: unknown): row is Row =>
   Array.isArray(row) &&
   typeof row[0] === "string" &&
   isTime(row[1]) &&
-  ["down", "left", "failed"].includes(row[2]) &&
+  ["down", "left", "failed", "outdated"].includes(row[2]) &&
   typeof row[3] === "string" &&
   isTime(row[4]) &&
   (row[5] === null || typeof row[5] === "string")
@@ -71,7 +74,7 @@ const rowsOf = (metadata: Member["metadata"]): ReadonlyArray<Row> => {
 export const readLostJobs = (metadata: Member["metadata"]): ReadonlyMap<string, Lost> =>
   new Map(
     rowsOf(metadata).flatMap(([job, since, how, name, generation, appVersion]) =>
-      how === "failed"
+      how === "failed" || how === "outdated"
         ? []
         : [[job, { since, how, candidate: { name, generation, appVersion: appVersion ?? undefined } }]]
     )
@@ -80,6 +83,8 @@ export const readLostJobs = (metadata: Member["metadata"]): ReadonlyMap<string, 
 export const readFailedRuns = (metadata: Member["metadata"]): ReadonlyMap<string, FailedRun> =>
   new Map(
     rowsOf(metadata).flatMap(([job, at, what, node, due, appVersion]) =>
-      what === "failed" ? [[job, { at, due, node, appVersion: appVersion ?? undefined }]] : []
+      what === "failed" || what === "outdated"
+        ? [[job, { at, due, node, appVersion: appVersion ?? undefined, isOutdated: what === "outdated" }]]
+        : []
     )
   )
