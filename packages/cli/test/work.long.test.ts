@@ -31,11 +31,23 @@ const start = async (...jobs: ReadonlyArray<string>) => {
 const time = String.raw`\d{4}-[\d-]+T[\d:]+Z`
 
 describe("the work of a cluster", { timeout: 120_000 }, () => {
-  it.each(["SIGKILL", "SIGTERM"] as const)("includes a job whose last candidate has got %s", async (signal) => {
+  it("says when the last candidate of a job has left, without a warning at first", async () => {
+    const { findings, run, seen, worker } = await start()
+    worker.signal("SIGTERM")
+    await seen(/^Left worker/)
+    expect(await findings()).toMatchObject([{ status: "ok", about: "outbox" }])
+    for (const command of ["leaders", "stats"]) {
+      expect((await run(command)).stdout).toMatch(
+        new RegExp(`\noutbox +none +0 +last candidate worker@127.0.0.1 left at ${time}\n`)
+      )
+    }
+  })
+
+  it("includes a job whose last candidate has crashed", async () => {
     const { findings, run, seen, worker } = await start()
     expect(await findings()).toMatchObject([{ status: "ok" }])
-    worker.signal(signal)
-    await seen(/^(Down|Left) worker/)
+    worker.signal("SIGKILL")
+    await seen(/^Down worker/)
     expect((await run("leaders")).stdout).toMatch(
       new RegExp(`\noutbox +none +0 +no leader since ${time}, last candidate worker@127.0.0.1\n`)
     )

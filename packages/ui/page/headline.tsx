@@ -17,7 +17,7 @@ export const Heading = ({ children, sign }: { readonly sign: Sign; readonly chil
 
 export const Headline = (): VNode => {
   const { judgement, known, label } = useShown()
-  const { level, problems, verdict } = judgement
+  const { level, notices, problems, verdict } = judgement
   return (
     <>
       <Heading sign={level}>
@@ -28,7 +28,7 @@ export const Headline = (): VNode => {
       <p id="summary">
         <Sentence parts={summaryOf(known, judgement)} />
       </p>
-      <Problems id="problems" problems={problems} />
+      <Problems id="problems" problems={[...problems, ...notices]} />
     </>
   )
 }

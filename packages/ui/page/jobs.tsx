@@ -26,8 +26,9 @@ export const Jobs = (): VNode => {
   const hasSchedules = [...known.jobs.values()].some(({ schedule }) => schedule !== undefined)
   const hasFailures = [...known.jobs.values()].some(({ failure }) => failure !== undefined)
   const rows = [...known.jobs].map(([name, job]): Row => {
-    const { candidates, failure, leaderless, leaders, schedule, unknown = [] } = job
+    const { candidates, departure, failure, leaderless, leaders, schedule, unknown = [] } = job
     const [leader, second] = leaders
+    const isNotice = departure !== undefined && leaderless === undefined
     const cells = (
       <>
         <td title={schedule && plain(`${schedule.cron} (${schedule.timeZone})`)}>
@@ -35,7 +36,7 @@ export const Jobs = (): VNode => {
             <Clipped text={name} />
           </span>
         </td>
-        <td class={leaders.length === 1 ? "text" : "text alarm"}>
+        <td class={leaders.length === 1 || isNotice ? "text" : "text alarm"}>
           {leader === undefined && (unknown.length > 0 ? "unknown" : "none")}
           {leader !== undefined && second === undefined && <Name kind="node" name={leader} />}
           {second !== undefined && <Sentence parts={[...list(leaders), " at the same time"]} />}
@@ -50,8 +51,8 @@ export const Jobs = (): VNode => {
         )}
       </>
     )
-    const isBad = second !== undefined || (leaderless?.lost.length ?? 0) > 0
-    const isDoubtful = leader === undefined || failure !== undefined || schedule?.isStored === false
+    const isBad = second !== undefined || (departure === undefined && (leaderless?.lost.length ?? 0) > 0)
+    const isDoubtful = (leader === undefined && !isNotice) || failure !== undefined || schedule?.isStored === false
     const tone = isBad ? "bad" : isDoubtful ? "soft" : ""
     return { key: name, tone, title: name, texts: [...leaders, ...leaders.map(label)], cells }
   })

@@ -1,13 +1,15 @@
-import type { Absent, Difference } from "../src/internal/update.ts"
+import type { Absent, Difference, Job } from "../src/internal/update.ts"
 import { differenceOf, hasView, type Known } from "./known.ts"
 import { nodeStates, troubleOf, troubleProblems } from "./troubles.ts"
-import { asSentence, byName, count, list, type Part } from "./words.ts"
+import { asSentence, byName, count, list, type Part, when } from "./words.ts"
 
 /** A problem of the cluster, with its cause and remedy. */
 export interface Problem {
   readonly key: string
   /** Whether somebody has to act. Other problems may pass by themselves. */
   readonly isBad: boolean
+  /** Set if it only states a fact, and is no reason for concern yet. */
+  readonly isNotice?: true
   /** The nodes in whose details it is listed. */
   readonly nodes: ReadonlyArray<string>
   readonly what: ReadonlyArray<Part>
@@ -51,6 +53,7 @@ export interface Judgement {
   /** Which nodes are up and see each other, if the verdict is about something else. */
   readonly aside: ReadonlyArray<Part>
   readonly problems: ReadonlyArray<Problem>
+  readonly notices: ReadonlyArray<Problem>
   /** The members. */
   readonly names: ReadonlyArray<string>
   /** Groups of nodes that are connected by pairs that see each other, the largest first. */
@@ -117,8 +120,11 @@ const obstacleBetween = ({ views }: Known, pairs: ReadonlyArray<Pair>): Pick<Pro
     ] as const) {
       const found = views.get(from)?.obstacles?.[to]
       if (found === undefined) continue
-      const when = ["when ", { name: from }, " connects to ", { name: to }, ", "]
-      return { when, why: found.why, ...remedyOf(found) }
+      return {
+        when: ["when ", { name: from }, " connects to ", { name: to }, ", "],
+        why: found.why,
+        ...remedyOf(found)
+      }
     }
   }
   return {}
@@ -224,11 +230,33 @@ const unaskedProblems = ({ nodes, views }: Known, silent: ReadonlyMap<string, nu
   return [{ key: "unasked", nodes: names, isBad: false, what, why, ...remedyOf(view) }]
 }
 
-/** The jobs that nobody runs, beginning with those that have no candidates either. */
-const jobProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
+/** Says when the last candidate of a job has left. No node knows whether the job was meant to go with it. */
+const departureOf = (name: string, { at, node }: NonNullable<Job["departure"]>, now: number): Problem => ({
+  key: `job ${name}`,
+  isBad: false,
+  nodes: [node],
+  headline: ["The job ", { text: name }, " has no candidate"],
+  what: ["The last candidate for the job ", { text: name }, ", ", { name: node }, `, left at ${when(at, now)}`]
+})
+
+/** The jobs whose last candidate has only just left. */
+const noticesOf = ({ at, jobs }: Known): ReadonlyArray<Problem> =>
+  [...jobs].flatMap(([name, { departure, leaderless }]) =>
+    departure === undefined || leaderless !== undefined ? [] : [{ ...departureOf(name, departure, at), isNotice: true }]
+  )
+
+/** The jobs that nobody runs, beginning with those whose last candidate has crashed. */
+const jobProblems = ({ at, jobs }: Known): ReadonlyArray<Problem> =>
   [...jobs]
-    .flatMap(([name, { candidates, leaderless }]): ReadonlyArray<Problem> => {
+    .flatMap(([name, { candidates, departure, leaderless }]): ReadonlyArray<Problem> => {
       if (leaderless === undefined) return []
+      if (departure !== undefined) {
+        const remedy = [
+          "Start a node that is a candidate for this job, unless you have removed or renamed it. ",
+          `This warning expires by ${when(departure.expiresAt, at)}.`
+        ]
+        return [{ ...departureOf(name, departure, at), remedy }]
+      }
       const { lost, since } = leaderless
       const headline = ["The job ", { text: name }, " has no leader"]
       const shared = { key: `job ${name}`, since, headline }
@@ -361,7 +389,8 @@ const pendingOf = ({ checking, jobs }: Known): ReadonlyArray<Part> | undefined =
   const [first, ...others] = [...jobs].filter(([, { leaders }]) => leaders.length === 0)
   if (first === undefined) return undefined
   if (others.length > 0) return [`${others.length + 1} jobs are waiting for a leader`]
-  return ["The job ", { text: first[0] }, " is waiting for a leader"]
+  const [name, { departure }] = first
+  return ["The job ", { text: name }, departure === undefined ? " is waiting for a leader" : " has no candidate"]
 }
 
 const isUnknown = ({ was }: Absent): boolean => was === "unknown"
@@ -440,7 +469,7 @@ export const judge = (known: Known): Judgement => {
   const membership = verdictOf(known, found, absent)
   const headline = level === "none" && isKnown ? pending : problems[0]?.headline
   const [verdict, aside] = headline === undefined ? [membership, []] : [headline, isKnown ? membership : []]
-  return { ...found, level, problems, verdict, aside, versions: versionsOf(known) }
+  return { ...found, level, problems, notices: noticesOf(known), verdict, aside, versions: versionsOf(known) }
 }
 
 /** The state of a node in a word or two. */

@@ -22,7 +22,7 @@ const sinceOf = ({ absent, since }: Problem, { at, watchedSince }: Known): Reado
 }
 
 const Item = ({ problem }: { readonly problem: Problem }): VNode => {
-  const { absent, isBad, remedy, what, when: between = [], why } = problem
+  const { absent, isBad, isNotice, remedy, what, when: between = [], why } = problem
   const last = what.at(-1)
   const stop = typeof last === "string" && last.endsWith(".") ? [] : ["."]
   const about = [
@@ -31,7 +31,7 @@ const Item = ({ problem }: { readonly problem: Problem }): VNode => {
     ...(absent?.nextTryAt === undefined ? [] : [`next attempt at ${timeOfDay(absent.nextTryAt)}`])
   ]
   return (
-    <li class={isBad ? "bad" : "soft"}>
+    <li class={isBad ? "bad" : isNotice ? "notice" : "soft"}>
       <p>
         <Sentence parts={[...what, ...(why === undefined ? stop : [": ", ...between, { text: why }])]} />
       </p>

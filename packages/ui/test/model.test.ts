@@ -192,7 +192,8 @@ describe("the model of the page, against a simulated cluster", { timeout: 120_00
       const restart = yield* begin("stopped", "a")
       yield* open
       yield* wait(65_000)
-      assert.strictEqual(verdictOf(known), "The job digest has no leader")
+      assert.strictEqual(verdictOf(known), "The job digest has no candidate")
+      assert.strictEqual(judge(known).level, "soft")
       yield* restart
       yield* untilClear
     })

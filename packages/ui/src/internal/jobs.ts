@@ -65,7 +65,9 @@ export class Jobs {
     const contested = jobs.filter(({ leaders }) => leaders.filter(isKnown).length > 1)
     this.#contested = new Map(contested.map(({ name }) => [name, this.#contested.get(name) ?? at]))
     return jobs.map(({ failure, leaderless, leaders, name, waiting }) => {
-      const lost = leaderless?.lastCandidate === undefined ? [] : [leaderless.lastCandidate]
+      const { expiresAt, lastCandidate, since: lostAt = 0 } = leaderless ?? {}
+      const lost = lastCandidate === undefined ? [] : [lastCandidate]
+      const hasLeft = lastCandidate !== undefined && expiresAt !== undefined
       // A candidate whose state is unknown may have started the job, or stopped it.
       const since = this.#contested.get(name)
       const running = since === undefined || expires(since + settleTime) ? leaders.filter(isKnown) : []
@@ -76,7 +78,8 @@ export class Jobs {
         leaders: running,
         candidates,
         ...(unknown.length > 0 && { unknown }),
-        ...(isProblem && { leaderless: { since: leaderless.since, lost } }),
+        ...(isProblem && { leaderless: { since: lostAt, lost } }),
+        ...(hasLeft && { departure: { node: lastCandidate, at: lostAt, expiresAt } }),
         ...(failure && { failure })
       }
       return [name, job]

@@ -596,7 +596,11 @@ export class Overview {
     const mentioned = new Set([
       ...[...happened, ...starts].flatMap((line) => line.nodes),
       ...happened.map(({ from }) => from),
-      ...Object.values(jobs).flatMap(({ failure, leaderless }) => [failure?.node, ...(leaderless?.lost ?? [])])
+      ...Object.values(jobs).flatMap(({ departure, failure, leaderless }) => [
+        failure?.node,
+        departure?.node,
+        ...(leaderless?.lost ?? [])
+      ])
     ])
     const listed = new Set([...found.keys(), ...Object.keys(absent)])
     const processes = record(this.#processes.current(found, listed, (name) => mentioned.has(name)))

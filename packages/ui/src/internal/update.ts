@@ -131,6 +131,8 @@ export interface Job {
   readonly unknown?: ReadonlyArray<string>
   /** Set if it is a problem that the job has no leader. If no candidate remains, `lost` contains the last one. */
   readonly leaderless?: { readonly since: number; readonly lost: ReadonlyArray<string> }
+  /** Set if its last candidate has left gracefully, with the time by which the members forget the job. */
+  readonly departure?: { readonly node: string; readonly at: number; readonly expiresAt: number }
   /** Set if the job is failing, with the node and the time of its last error. A report of very many jobs can lack the time. */
   readonly failure?: {
     readonly node: string

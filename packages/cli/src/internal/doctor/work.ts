@@ -6,7 +6,7 @@ import * as Findings from "@gc/core/unstable/Findings"
 import { describeVersions } from "@gc/ui/unstable/Rates"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
-import { secondOf } from "../listings.ts"
+import { adviceAfterLeaving, secondOf } from "../listings.ts"
 import { askAboutWork, type WorkReports } from "../workReports.ts"
 import type { Finding } from "./finding.ts"
 
@@ -26,10 +26,16 @@ const warn = (about: string, reason: string, detail: string, remedy: string): Fi
 
 const checkLeader = ({ leaderless, name }: JobStatus): ReadonlyArray<Finding> => {
   if (leaderless === undefined) return []
-  const { isOverdue, lastCandidate, since } = leaderless
+  const { expiresAt, isOverdue, lastCandidate, since } = leaderless
+  if (lastCandidate !== undefined && expiresAt !== undefined) {
+    const detail = `the job's last candidate, ${lastCandidate}, left at ${secondOf(since)}`
+    return [
+      isOverdue ? warn(name, "job_leaderless", detail, adviceAfterLeaving(expiresAt)) : Findings.ok(step, name, detail)
+    ]
+  }
   const text = `the job has had no leader since ${secondOf(since)}`
   if (lastCandidate !== undefined) {
-    const remedy = "start a node that is a candidate for this job; if you have removed the job, do nothing"
+    const remedy = "start a node that is a candidate for this job"
     return [warn(name, "job_leaderless", `${text}, because its last candidate, ${lastCandidate}, is gone`, remedy)]
   }
   const remedy = "check the logs of the candidates, and the job's settle and minMembers options"

@@ -30,6 +30,13 @@ export interface LeaderlessJob {
   readonly isOverdue: boolean
   /** The name of the last candidate. It is missing if the job still has candidates. */
   readonly lastCandidate?: string
+  /**
+   * Only present if that candidate has left gracefully, as it does when a deploy removes the job. It is the time by which the
+   * members forget the job.
+   *
+   * @since 0.8.0
+   */
+  readonly expiresAt?: number
 }
 
 /**

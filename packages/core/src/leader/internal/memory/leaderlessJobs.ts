@@ -20,7 +20,7 @@ import { keysOfKind } from "../../../protocol/wire/ownKeys.ts"
 import { remember } from "../../../protocol/wire/remember.ts"
 import { jobEntry, lostEntry } from "../../protocol/entryKinds.ts"
 import type { LeaderlessJob } from "../jobReports.ts"
-import { type Lost, readLostJobs } from "./lostJobs.ts"
+import { departureOf, lifetimes, type Lost, readLostJobs } from "./lostJobs.ts"
 
 /** How long a node may take to become a candidate, and a job to start or move. */
 const startTime = 60_000
@@ -33,9 +33,6 @@ const deployTime = 600_000
 
 /** The longest time for which such a successor runs beside the candidate, if a deploy starts new nodes before it stops old ones. */
 const overlapTime = 60_000
-
-/** How long a lost job is remembered, depending on how its last candidate has gone. */
-const lifetimes = { left: 3_600_000, down: 86_400_000 }
 
 /** The maximum number of lost jobs, and of those whose last candidate has just withdrawn. */
 const maxJobs = 64
@@ -133,7 +130,7 @@ export class LeaderlessJobs {
         continue
       }
       const isOverdue = replaced === undefined && (how === "down" || now - since >= startTime)
-      jobs.push({ name, since, isOverdue, lastCandidate: candidate.name })
+      jobs.push({ name, since, isOverdue, lastCandidate: candidate.name, ...departureOf(lost) })
     }
     for (const [name, { leaderlessSince: since }] of this.#offered) {
       if (since !== undefined) jobs.push({ name, since, isOverdue: now - since >= startTime })

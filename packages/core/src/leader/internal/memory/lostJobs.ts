@@ -2,6 +2,7 @@
 import type { Member } from "../../../nodes/Member.ts"
 import { ownValue } from "../../../protocol/wire/ownKeys.ts"
 import { lostEntry } from "../../protocol/entryKinds.ts"
+import type { LeaderlessJob } from "../jobReports.ts"
 
 /** A job whose last candidate has gone. `since` is in milliseconds since 1970. */
 export interface Lost {
@@ -9,6 +10,13 @@ export interface Lost {
   readonly how: "down" | "left"
   readonly candidate: { readonly name: string } & Pick<Member, "appVersion" | "generation">
 }
+
+/** How long a lost job is remembered in milliseconds, depending on how its last candidate has gone. */
+export const lifetimes: Readonly<Record<Lost["how"], number>> = { left: 3_600_000, down: 86_400_000 }
+
+/** Returns what a report says about a job whose last candidate has left gracefully, and nothing after a crash. */
+export const departureOf = ({ how, since }: Lost): Pick<LeaderlessJob, "expiresAt"> =>
+  how === "left" && isTime(since + lifetimes.left) ? { expiresAt: since + lifetimes.left } : {}
 
 /** The last run of a schedule, which has failed on `node`. The times are in milliseconds since 1970. */
 export interface FailedRun {

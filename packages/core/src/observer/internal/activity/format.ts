@@ -80,7 +80,8 @@ const leaderlessFields = [
   ...each("name", isText),
   ...each("since", isTime),
   ...each("isOverdue", (value) => typeof value === "boolean"),
-  ...each("lastCandidate", optional(isText))
+  ...each("lastCandidate", optional(isText)),
+  ...each("expiresAt", optional(isTime))
 ]
 const isLeaderless: Check = (row) => pick(row, leaderlessFields) !== undefined
 
