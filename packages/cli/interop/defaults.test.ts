@@ -55,14 +55,16 @@ describe("a cluster with generated names and epmd", { timeout: 300_000 }, () => 
     await child.kill()
     await eventually(() => shop.gcluster("peers")).toMatch(/no longer listed|discovery does not list it/)
     const page = await open(browser, await shop.ui())
-    await says(page, "h1", `2 of 3 nodes are up; ${name.split("@")[0]} is down`)
+    await says(page, "h1", `2 of 3 nodes are up; ${name} is down`)
+    await choose(page, "#nodes", name)
+    await says(page, "#detail dd", /^on 127\.0\.0\.1, with an unknown pid$/m)
     expect(await shop.gcluster("stats")).toMatch(new RegExp(`^MISSING.*\n${name} `, "m"))
     expect(await shop.gcluster("doctor")).toMatch(new RegExp(`${name}.*members_lost`))
     await shop.start()
     await settled(page, "All 3 nodes are up and see each other")
   })
 
-  it("keeps a schedule failing when its leader restarts, until it has a leader with another version", async () => {
+  it("keeps a schedule failing when its leader restarts or gets another version, until a run succeeds", async () => {
     const work = { failingSchedule: "report", appVersion: "1.0.0" }
     const first = await shop.start(work)
     await eventually(first.metrics).toContain("gc_job_failed_timestamp_seconds")
@@ -70,7 +72,7 @@ describe("a cluster with generated names and epmd", { timeout: 300_000 }, () => 
     await first.child.stop()
     await eventually(second.metrics).toContain("gc_job_failed_timestamp_seconds")
     const page = await open(browser, await shop.ui())
-    await says(page, "#problems", `The latest run of the job report failed on ${first.name.split("@")[0]}`)
+    await says(page, "#problems", `The latest run of the job report failed on ${first.name}`)
     await says(page, "#jobs tbody tr", /^report\|.*\|last run failed\|/)
     await settled(page, "Only one node is up")
     expect(await read(page, "#summary")).not.toContain("No handlers are failing")
@@ -78,8 +80,16 @@ describe("a cluster with generated names and epmd", { timeout: 300_000 }, () => 
     expect(await shop.gcluster("stats")).toContain(`report is failing on ${first.name}`)
     expect(await shop.gcluster("doctor")).toContain("job_failing")
 
-    await shop.start({ ...work, appVersion: "1.0.1" })
+    const third = await shop.start({ schedule: "report", appVersion: "1.0.1" })
     await second.child.stop()
+    const versions = "with version 1.0.0, and it hasn't run with version 1.0.1 yet"
+    await says(page, "#jobs tbody tr", /^report\|.*\|last run failed\|running since/)
+    await says(page, "#problems", versions)
+    for (const command of ["leaders", "stats", "doctor"]) expect(await shop.gcluster(command)).toContain(versions)
+    expect(await third.metrics()).not.toContain("gc_job_failed_timestamp_seconds")
+    expect(await read(page, "#events, #summary")).not.toMatch(/no longer failing|No handlers are failing/)
+
+    third.child.signal("SIGUSR2")
     await says(page, "#events", "The job report is no longer failing")
     expect(await read(page, "#problems")).not.toContain("report")
   })

@@ -520,7 +520,8 @@ describe("a job", () => {
     end()
     overview.onLinkEnd("b@b", true, 1_000)
     overview.onEvent("a@a", { _tag: "Left", member: member("b") }, 1_000)
-    for (const at of [1_000, 59_000]) assert.deepStrictEqual(jobAt(at), { leaders: [], candidates: [] })
+    const departure = { node: "b@b", at: 0, expiresAt: 3_600_000 }
+    for (const at of [1_000, 59_000]) assert.deepStrictEqual(jobAt(at), { leaders: [], candidates: [], departure })
     assert.deepStrictEqual(jobAt(61_000)?.leaderless?.lost, ["b@b"])
   })
 

@@ -1,5 +1,7 @@
 /** An app with the settings of `gc.json`, which does the work that its argument describes (see `Work`). */
+import { once } from "node:events"
 import { readFileSync } from "node:fs"
+import { setTimeout as sleep } from "node:timers/promises"
 
 const { appVersion, library, ...work } = JSON.parse(process.argv[2])
 const { join } = await import(library)
@@ -16,6 +18,16 @@ if (work.failingSchedule) {
   // The run of this year is overdue, and the next one is far away.
   const lastRun = () => Date.UTC(new Date().getUTCFullYear() - 1)
   cluster.schedule(work.failingSchedule, { cron: "@yearly", timeZone: "UTC", catchUp: "400 days", lastRun }, fail)
+}
+if (work.schedule) {
+  // Its first run only ends at SIGUSR2.
+  const released = once(process, "SIGUSR2")
+  cluster.schedule(work.schedule, { cron: "* * * * * *" }, () => released)
+}
+if (work.lamps) {
+  const lamps = await cluster.registry("lamps")
+  process.on("SIGUSR2", () => lamps.hold("hall", () => sleep(1_000)))
+  if (work.lamps === "calls") setInterval(() => void lamps.call("hall", "on", { timeout: 3_000 }).catch(() => {}), 50)
 }
 for (const name of work.presences ?? []) await cluster.presence(name)
 if (work.registry) {

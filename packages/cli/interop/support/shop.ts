@@ -15,6 +15,10 @@ interface Work {
   readonly job?: string
   readonly failingJob?: string
   readonly failingSchedule?: string
+  /** A schedule whose first run succeeds at SIGUSR2. */
+  readonly schedule?: string
+  /** Whether it keeps calling a key with a timeout of 3 seconds. Either way, it holds that key after SIGUSR2, and answers in a second. */
+  readonly lamps?: "calls" | "waits"
   readonly presences?: ReadonlyArray<string>
   /** A registry in which it keeps calling a key that nobody holds. */
   readonly registry?: string
