@@ -143,7 +143,8 @@ describe("gcluster stats", () => {
           failedLookups: 0,
           waitingWrites: 1
         }
-        history.add(each, { ...reportAt(seconds, false), caches: [prices, { name: "quiet", hits: 1, misses: 1 }] }, 0)
+        const quiet = { name: "quiet", hits: 1, misses: 1, lookups: 1, failedLookups: 0, waitingWrites: 0 }
+        history.add(each, { ...reportAt(seconds, false), caches: [prices, quiet] }, 0)
       }
     }
     const { lines, records } = listStats(
@@ -154,7 +155,7 @@ describe("gcluster stats", () => {
     assert.deepStrictEqual(lines.slice(4), [
       "CACHE   NODES  READS/S  HITS %  FAILED LOOKUPS  WAITING WRITES",
       "prices  2      100      90      0               2",
-      "quiet   2      0        -       ?               ?"
+      "quiet   2      0        -       0               0"
     ])
     assert.deepStrictEqual(records[2], {
       kind: "cache",
