@@ -36,7 +36,7 @@ const noteOf = ({ known }: Shown, name: string, state: string): VNode => {
 }
 
 /** The number of characters of a version that fit into an ordinary column, and into a long one. */
-const versionLengths = { ordinary: 8, long: 12 }
+const versionLengths = { ordinary: 8, long: 11 }
 
 /** Returns what to show for each version. Long ones are shortened to the part in which they differ. */
 const versionLabels = ({ absent, nodes }: Known): ReadonlyMap<string | undefined, string | undefined> => {
