@@ -215,6 +215,27 @@ describe("the model of the page, against a simulated cluster", { timeout: 120_00
     })
   )
 
+  it.effect.each(["closed", "unopened"] as const)(
+    "lists the crash of a node that was replaced while it was %s",
+    (kind) =>
+      Effect.gen(function* () {
+        const { begin, events, known, untilClear, wait } = yield* checked(0, defaults)
+        const open = yield* begin(kind)
+        const replace = yield* begin("killed", "d")
+        yield* wait(25_000)
+        yield* replace
+        yield* wait(300_000)
+        yield* open
+        yield* untilClear
+        assert.deepStrictEqual(
+          events().filter((event) => event.endsWith("down")),
+          ["d down"]
+        )
+        const [name = ""] = known.happened.find((event) => event.kind === "down")?.nodes ?? []
+        assert.strictEqual(known.processes.get(name)?.pid, kind === "closed" ? process.pid : undefined)
+      })
+  )
+
   it.effect.each(["list", "registry"] as const)("keeps saying that all nodes have left, with a %s", (discovery) =>
     Effect.gen(function* () {
       const { begin, known, wait } = yield* checked(0, { ...defaults, discovery })
