@@ -63,8 +63,8 @@ describe("the benchmark's sections about clusters", () => {
     const { beyondEffect, broadcasts, cpu, failedDials, formation, memory: resident, suspected, work } = units
     const all = [formation, work, failedDials, suspected, cpu, resident, beyondEffect, broadcasts]
     expect(own.map(({ unit }) => unit)).toStrictEqual(all)
-    // Without counted dials, the share would be NaN.
-    expect(own.find(({ unit }) => unit === failedDials)?.samples[0]).toBeGreaterThanOrEqual(0)
+    // The cluster has formed, so some dials have succeeded. Without counted dials, the share would be NaN.
+    expect(own.find(({ unit }) => unit === failedDials)?.samples[0]).toBeLessThan(100)
     const mayBeZero = new Set<string>([cpu, beyondEffect, failedDials, suspected])
     expect(invalid({ ...section, measurements: own.filter(({ unit }) => !mayBeZero.has(unit)) })).toStrictEqual([])
   })
