@@ -64,7 +64,7 @@ describe("the deploys of a cluster with generated names and epmd", { timeout: 60
   })
 
   it("doesn't announce a leader that has left, although a paused node still lists it", async () => {
-    const leader = await shop.start({ job: "outbox" })
+    const leader = await shop.start({ job: "outbox", drains: true })
     const other = await shop.start({ job: "outbox" })
     const page = await open(browser, await shop.ui())
     await settled(page, "Both nodes are up and see each other")

@@ -10,7 +10,14 @@ const cluster = await join({ ...JSON.parse(readFileSync("gc.json", "utf8")), app
 const fail = () => Promise.reject(new Error("the database is down"))
 const repeat = (call) => setInterval(() => void call().catch(() => {}), 100).unref()
 
-if (work.job) void cluster.leader(work.job).run(() => {})
+const leader = work.job && cluster.leader(work.job)
+if (leader) void leader.run(() => {})
+if (work.drains) {
+  process.once("SIGTERM", () => {
+    void leader.end()
+    setTimeout(() => process.exit(), 1_000)
+  })
+}
 if (work.failingJob) {
   void cluster.leader(work.failingJob).run(() => new Promise((resolve) => setTimeout(resolve, 200)).then(fail))
 }

@@ -13,6 +13,8 @@ import { Place } from "../../test/support/program.ts"
 interface Work {
   readonly appVersion?: string
   readonly job?: string
+  /** Whether it withdraws from its job at SIGTERM, and only exits a second later. */
+  readonly drains?: boolean
   readonly failingJob?: string
   readonly failingSchedule?: string
   /** A schedule whose first run succeeds at SIGUSR2. */
