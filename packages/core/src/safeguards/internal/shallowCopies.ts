@@ -25,7 +25,7 @@ const cloneExactly: Clone = (original) => {
 
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null
 
-/** From this many keys on, V8 fills a hash table several times faster than it spreads an object. */
+/** From this many names on, V8 fills a hash table several times faster than it spreads an object. It spreads integer keys quickly. */
 const manyKeys = 128
 
 /** Copies the objects with these keys. One without a prototype starts as a hash table, and has no setter for `__proto__`. */
@@ -61,11 +61,17 @@ const extrasOf = (list: object): ReadonlyArray<Property> => {
 const isRows = (value: object): boolean =>
   Array.isArray(value) && extrasOf(value).every(([, property]) => typeof property.value !== "function")
 
-/** Lets a getter run on the original, whose private fields a copy lacks. An assignment only changes the copy. */
-const forwarding = (original: object, [key, { enumerable = false }]: Property): PropertyDescriptor => ({
+/** Lets a getter that fails on a copy run on the original, which has its private fields. An assignment only changes the copy. */
+const forwarding = (original: object, [key, { enumerable = false, get }]: Property): PropertyDescriptor => ({
   enumerable,
   configurable: true,
-  get: () => (original as Fields)[key],
+  get(): unknown {
+    try {
+      return get?.call(this)
+    } catch {
+      return (original as Fields)[key]
+    }
+  },
   set(value: unknown) {
     Object.defineProperty(this, key, { value, enumerable, configurable: true, writable: true })
   }
@@ -132,7 +138,9 @@ export const inspect = (value: object): Inspection => {
     if (property.enumerable !== true || !("value" in property)) clone = cloneExactly
     if (isObject(property.value)) children.push([key, property.value])
   }
-  const isTable = keys.length >= manyKeys
+  // The integer keys come first.
+  const name = keys.at(-manyKeys)
+  const isTable = name !== undefined && !/^\d+$/.test(String(name))
   if (isTable && clone !== cloneExactly) clone = tableClone(keys, Reflect.getPrototypeOf(value))
   return { clone, size: keys.length, isTable, children }
 }

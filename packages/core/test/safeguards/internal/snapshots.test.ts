@@ -89,8 +89,16 @@ describe("a snapshot", () => {
 
   it("is large if it has to copy very many fields, or an object with many keys", () => {
     const rows = (length: number) => Array.from({ length }, (_, id) => ({ id, name: "tea", price: 1, stock: 2 }))
-    const values = [7, rows(110), tableOf(100), Object.freeze(tableOf(300)), rows(200), { texts: tableOf(300) }]
-    expect(values.map((value) => sizeOfLargeCopy(snapshotOf(value)))).toEqual([0, 0, 0, 0, 1_001, 301])
+    const values = [
+      7,
+      rows(110),
+      { ...Array.from({ length: 300 }, Number) },
+      tableOf(100),
+      Object.freeze(tableOf(300)),
+      rows(200),
+      { texts: tableOf(300) }
+    ]
+    expect(values.map((value) => sizeOfLargeCopy(snapshotOf(value)))).toEqual([0, 0, 0, 0, 0, 1_001, 301])
   })
 
   it.for([Object.prototype, null])("copies an object with many keys exactly", (prototype) => {
@@ -116,7 +124,11 @@ describe("a snapshot", () => {
         this.#count = count
       }
     }
-    class Rows extends Base {}
+    class Rows extends Base {
+      get first() {
+        return this[0]
+      }
+    }
     const connection = { pid: 7 }
     const original = Object.defineProperty(new Rows(), "state", { value: connection })
     Object.assign(original, { 0: { price: 100 }, 2: { price: 200 }, page: { number: 1 } })
@@ -124,6 +136,7 @@ describe("a snapshot", () => {
     const first = copyOf(snapshot)
     first[0].price = first.page.number = first.count = 0
     first.pop()
+    expect(first.first).toBe(first[0])
     const second = copyOf(snapshot)
     expect(second).toStrictEqual(original)
     expect([second[0].price, second.page.number, Object.keys(second)]).toEqual([100, 1, ["0", "2", "page"]])
