@@ -150,7 +150,7 @@ export const crashingWork: Correction = (node) => {
     )
     yield* tolerate(saveRow(sql, { ...row, deaths, runner: self }), "start")
     const cancel = internals.shutdown.onStopping(() => {
-      if (crashedAt() === undefined) internals.fork(tolerate(releaseRow(sql, row, self), "start"))
+      if (crashedAt() === undefined) internals.shutdown.recordStop(tolerate(releaseRow(sql, row, self), "start"))
     })
     yield* Scope.addFinalizer(attempt, Effect.sync(cancel))
     return Effect.uninterruptible(Effect.andThen(cleared.open, Scope.close(attempt, Exit.void)))

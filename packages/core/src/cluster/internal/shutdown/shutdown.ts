@@ -79,6 +79,7 @@ export class Shutdown {
   readonly #engine: Engine
   #phase: Phase = "running"
   #hasCutOff = false
+  #records = 0
   readonly #awaitedChannels = new Map<string, true>()
   readonly #work = { calls: new Work(), other: new Work() }
 
@@ -133,6 +134,16 @@ export class Shutdown {
   /** Calls `listener` when the node begins to stop, or immediately if it has. Returns a function that cancels this. */
   onStopping(listener: () => void): () => void {
     return this.join({ onStopping: listener })
+  }
+
+  /** Starts telling a store that this stop is no crash. That is the only work for which a restart waits (see `signals.ts`). */
+  recordStop(write: Effect.Effect<unknown>): void {
+    this.#records++
+    this.#engine.parts.fork(write).addObserver(() => this.#records--)
+  }
+
+  get isRecordingStop(): boolean {
+    return this.#records > 0
   }
 
   /** Begins the phase of stopping, unless that has happened. */

@@ -32,11 +32,14 @@ const onStop = asWatcher((signal: NodeJS.Signals) => {
   beginAll()
 })
 
-/**
- * The milliseconds between the signal for a restart and the exit. A schedule needs them to tell its store that this is no crash, but
- * the next process may already be starting, and needs the ports.
- */
-const restartDelay = 100
+/** How long a restart waits for a store to hear that this is no crash, in milliseconds. The next process may already need the ports. */
+const maxRestartDelay = 100
+
+const exitOnceRecorded = (deadline: number): void => {
+  const isRecording = nodes.values().some(({ isRecordingStop }) => isRecordingStop)
+  if (!isRecording || performance.now() >= deadline) process.exit(0)
+  setTimeout(exitOnceRecorded, 1, deadline)
+}
 
 /** Frees the ports of the process without finishing its work. Its nodes say goodbye as it exits (see `leaveAtExit.ts`). */
 const onRestart = asWatcher((signal: NodeJS.Signals) => {
@@ -45,7 +48,8 @@ const onRestart = asWatcher((signal: NodeJS.Signals) => {
   beginAll()
   // This listener is the last one. Its signal ends the process faster than an exit, and tells the parent why it has ended.
   process.on("exit", () => process.off(signal, onRestart).kill(process.pid, signal))
-  setTimeout(() => process.exit(0), restartDelay)
+  // The TLS streams have finished their writes by then, and can take the goodbye.
+  setImmediate(exitOnceRecorded, performance.now() + maxRestartDelay)
 })
 
 const watched = allSignals.filter((signal) => signals[signal] !== "stopUnlessHandled")

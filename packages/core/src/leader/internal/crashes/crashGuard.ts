@@ -123,7 +123,7 @@ export class CrashGuard {
   /** Call this when the process is told to stop. Its death then doesn't count, unless an uncaught error has come first. */
   onStopping(): void {
     if (!this.#conduct.onStopping(this.#recentUncaught())) return
-    featureNodeOf(this.#cluster).fork(Effect.andThen(this.report, this.onOrderlyStop))
+    featureNodeOf(this.#cluster).shutdown.recordStop(Effect.andThen(this.report, this.onOrderlyStop))
   }
 
   /** Call this if the process exits without leaving, because its work is never told to stop then. */
