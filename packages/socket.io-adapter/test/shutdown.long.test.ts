@@ -32,11 +32,12 @@ describe.each([
   ["the newest", Server],
   ["the oldest", Oldest as unknown as typeof Server]
 ])("closeOnShutdown with %s socket.io", (_, Io) => {
-  const start = async (options: CloseOptions = {}, peer?: Cluster) => {
+  const start = async (options: CloseOptions = {}, peer?: Cluster, onDraining = (_io: Server) => {}) => {
     const warnings: Array<string> = []
     const cluster = await joinOne(warnings, peer)
     const http = createServer()
     const io = new Io(http, { adapter: createAdapter(cluster) })
+    cluster.draining.addEventListener("abort", () => onDraining(io))
     cluster.closeOnShutdown(io, { drainDelay: 0, closeTimeout: "1 hour", ...options })
     await once(http.listen(0, "127.0.0.1"), "listening")
     return { cluster, http, io, port: (http.address() as AddressInfo).port, warnings }
@@ -72,11 +73,10 @@ describe.each([
   })
 
   it("waits for the handlers of clients that the app disconnects as the drain begins", async () => {
-    const { cluster, io, port } = await start()
+    const { cluster, io, port } = await start({}, undefined, ({ local }) => local.disconnectSockets(true))
     let isSaved = false
     io.on("connection", (socket) => socket.on("disconnect", () => sleep(1_500).then(() => (isSaved = true))))
     await connect(port)
-    cluster.draining.addEventListener("abort", () => io.local.disconnectSockets(true))
     await cluster.leave()
     expect(isSaved).toBe(true)
   })

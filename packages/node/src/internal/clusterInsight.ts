@@ -38,6 +38,7 @@ export class ClusterInsight {
   readonly #trying: Fiber.Fiber<void>
   readonly #becomingReady: Fiber.Fiber<void>
   readonly #draining = new AbortController()
+  readonly #beforeDraining = new AbortController()
 
   constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
@@ -47,7 +48,7 @@ export class ClusterInsight {
     this.#becomingReady = runner.fork(becomeReady(cluster, this.firstPeersTried))
     runner.own(this.#becomingReady)
     // Every open stream of the app may listen.
-    setMaxListeners(0, this.draining)
+    setMaxListeners(0, this.draining, this.beforeDraining)
     runner.lifetime.onEnd(cluster.unstableInternals().shutdown.onStopping(() => this.beginDraining()))
     if (openTelemetry) runner.lifetime.onEnd(observe(openTelemetry, () => samplesOf(runner.context, cluster.self)))
   }
@@ -60,7 +61,13 @@ export class ClusterInsight {
     return this.#draining.signal
   }
 
+  /** Aborts just before `draining`, for what has to precede the app's own listeners. */
+  get beforeDraining(): AbortSignal {
+    return this.#beforeDraining.signal
+  }
+
   beginDraining(): void {
+    this.#beforeDraining.abort()
     withoutContext(() => this.#draining.abort(new DOMException("this node is shutting down", "AbortError")))
   }
 
