@@ -85,7 +85,7 @@ describe("the deploys of a cluster with generated names and epmd", { timeout: 60
     const page = await open(browser, await shop.ui())
     await says(page, "#calls tr", /^registry\.lamps\|2\|.*\|[1-9]\d*$/m)
     holder.child.signal("SIGUSR2")
-    await says(page, "#problems", /On average, the handler ran for [\d,]+ milliseconds\..*the holder of a key/)
+    await says(page, "#problems", /used up their timeout.*the holder of a key/)
     expect(await read(page, "h1, #problems")).not.toMatch(/Speed up|is failing on/)
   })
 

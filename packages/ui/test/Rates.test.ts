@@ -211,7 +211,7 @@ describe("the problems of a cluster", () => {
     [{ call: { failed: 9 } }, "add a handlerError listener"],
     [{ call: { failed: 9, name: "rpc.effect-cluster" } }, "while shards move"],
     [{ call: { failed: 9, name: "rpc.rooms" } }, "the servers' logs"],
-    [{ call: { failed: 1, cancelled: 9 } }, "Compare the handler's time"],
+    [{ call: { failed: 1, cancelled: 9 } }, "ran for too long, or used up their timeout"],
     [{ call: { isServed: false, unserved: 9 } }, "Start a node that serves"],
     [{ topics: { overflowed: 2, dropped: 1 } }, "the loop that reads"],
     [{ topics: { dropped: 1 } }, "drain()"]

@@ -82,8 +82,6 @@ interface Failing {
   readonly failing: number
   /** The most common outcome among the failures. */
   readonly cause: "failed" | "cancelled" | "unserved"
-  /** The mean time of the handler in milliseconds, on the first of `nodes` or else on all servers. */
-  readonly meanTime: number | undefined
   /** The servers that reach the limits, the worst first. It is empty if the problem isn't one of particular servers. */
   readonly nodes: ReadonlyArray<string>
   /** The version that has all the failures, if other versions serve the name without any. */
@@ -192,9 +190,7 @@ const failuresOf = (row: CallRow, rows: ReadonlyArray<CallOnNode>, period: numbe
   const [cause = "failed"] = descending(["failed", "cancelled", "unserved"] as const, (outcome) => row[outcome])
   const isOfSome = !isFailing(row) || (failingServers.length === 1 && servers.length > 1 && cause !== "unserved")
   const nodes = isOfSome ? failingServers.map(({ node }) => node) : []
-  const { meanTime } = (isOfSome ? failingServers[0] : undefined) ?? row
-  const version = failingVersionOf(row, servers)
-  return [{ kind: "failing", name, period, failures, failing, cause, meanTime, nodes, version }]
+  return [{ kind: "failing", name, period, failures, failing, cause, nodes, version: failingVersionOf(row, servers) }]
 }
 
 const lossOf = (name: string, rows: ReadonlyArray<TopicsOnNode>, period: number): ReadonlyArray<Dropping> => {
@@ -303,18 +299,14 @@ const fixOf = ({ cause, name }: Failing): string => {
   if (cause === "unserved") return "Start a node that serves this name. If there is one, check that it can keep up."
   // No node reports the callers' timeout, or how much of it was left when a call arrived.
   if (cause === "cancelled")
-    return "Compare the handler's time with the callers' timeout, which also includes any wait for a server or for the holder of a key."
+    return "Check whether these calls ran for too long, or used up their timeout while they waited for a server or for the holder of a key."
   if (name === entityCalls)
     return "Calls to entities fail and are repeated while shards move. If this lasts, log the errors that the callers receive."
   if (name.startsWith("rpc.")) return "Find the error in the servers' logs. The callers have received it too."
   return "The callers have received the error. To see it on a server with @gc/node, add a handlerError listener that logs it."
 }
 
-const causeOf = ({ cause, meanTime = 0 }: Failing): string => {
-  if (cause === "cancelled")
-    return ` Most were cancelled or timed out. On average, the handler ran for ${counted(meanTime, "millisecond")}.`
-  return cause === "unserved" ? " Most reached no handler." : ""
-}
+const causes = { failed: "", cancelled: " Most were cancelled or timed out.", unserved: " Most reached no handler." }
 
 /** Says with which version a schedule has failed, and with which it has yet to run. */
 export const describeVersions = ({ current, failed }: NonNullable<FailingJob["versions"]>): string => {
@@ -386,7 +378,7 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
         problem.nodes.length > 0
           ? `${what} on ${where}`
           : `${percent(problem.failing)} of the calls to ${name} are failing`,
-      detail: `${name} failed ${counted(problem.failures, "time")} in ${period}${version}.${causeOf(problem)}`,
+      detail: `${name} failed ${counted(problem.failures, "time")} in ${period}${version}.${causes[problem.cause]}`,
       fix: fixOf(problem)
     }
   }
