@@ -92,7 +92,7 @@ describe("a snapshot", () => {
     const values = [
       7,
       rows(110),
-      { ...Array.from({ length: 300 }, Number) },
+      Object.fromEntries(Array.from({ length: 300 }, Number).entries()),
       tableOf(100),
       Object.freeze(tableOf(300)),
       rows(200),
