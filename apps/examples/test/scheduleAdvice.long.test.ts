@@ -39,7 +39,7 @@ const working: Record<Extension, ReadonlyArray<Edit>> = {
 /** Whether the report's database has a starting time, which is one of 1 March. */
 const hasStarted = (cwd: string): boolean =>
   readdirSync(cwd).some(
-    (file) => file.startsWith("reports.sqlite") && readFileSync(join(cwd, file)).includes("2027-03-01T08")
+    (file) => /^reports\.sqlite(-wal)?$/.test(file) && readFileSync(join(cwd, file)).includes("2027-03-01T08")
   )
 
 const outputOf = (nodes: ReadonlyArray<Started>) => nodes.map(({ child }) => child.stdout + child.stderr).join("")
