@@ -1,5 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
-import { Leader } from "@gc/core"
+import { Cluster, Leader } from "@gc/core"
 import { Effect } from "effect"
 import { describe, onTestFinished, vi } from "vitest"
 import { type Code, logged, same } from "./support/situations.ts"
@@ -11,6 +11,14 @@ const startOld = async () => {
   const child = new Child(command, { env: { GC_COOKIE: cookie } })
   onTestFinished(async () => void (await child.kill()))
   return { addresses: (await child.matched(/listening at (\S+)\n/)).slice(1), stop: () => child.stop() }
+}
+
+/** The candidate's short `settle` could end before the first dial has. */
+const hasFailed: Code<boolean> = {
+  node: (cluster) => cluster.peers().some(({ failure }) => failure !== undefined),
+  effect: Cluster.Cluster.use(({ peers }) =>
+    Effect.map(peers, (all) => all.some(({ failure }) => failure !== undefined))
+  )
 }
 
 const candidate: Code<() => Promise<boolean>> = {
@@ -27,6 +35,7 @@ describe("a new node whose only peer is too old", () => {
   same("doesn't become the leader until that peer is gone", heldBack, async (api) => {
     const seeds = [await startOld()]
     const app = await start(api, seeds, { options: { cookie, refreshInterval: 50 } })
+    await vi.waitUntil(() => app.on(hasFailed), 20_000)
     const leads = await app.on(candidate)
     await vi.waitUntil(() => app.logs.some((line) => /mail is not starting.*incompatible version/.test(line)), 20_000)
     const before = await leads()
