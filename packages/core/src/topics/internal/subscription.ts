@@ -1,6 +1,6 @@
 import { type Consumer, type Intake, isBusy } from "../../cluster/internal/extension/privateParts.ts"
 import { Backlog, type Item } from "../protocol/backlog.ts"
-import type { Listener } from "../protocol/exchange.ts"
+import type { Listener } from "../protocol/subscriptions.ts"
 import type { Payload } from "../protocol/frames.ts"
 import { limits } from "../protocol/limits.ts"
 
