@@ -10,7 +10,18 @@ import { run } from "../shared/spawn.mjs"
 import { adopt } from "./adopt.mjs"
 import { failuresOf } from "./failures.mjs"
 import { admits } from "./ranges.mjs"
-import { compare, installedVersion, libraries, nodeOf, outputOf, versionOf, withCompanions } from "./registry.mjs"
+import {
+  compare,
+  installedVersion,
+  libraries,
+  nodeOf,
+  outputOf,
+  schemaLibraries,
+  versionOf,
+  withCompanions
+} from "./registry.mjs"
+
+const names = [...Object.keys(libraries), ...schemaLibraries]
 
 const usage = `Runs the tests with other versions, and says what breaks. With another library, they run in a copy of the checkout.
 
@@ -21,7 +32,7 @@ const usage = `Runs the tests with other versions, and says what breaks. With an
   npm run test:with -- --socket.io 4.7 adapter        the quick and long tests of a path
   npm run test:with -- --oldest --all redis           its interop tests as well
 
-You can choose the version of ${["node", ...Object.keys(libraries)].join(", ")}.`
+You can choose the version of ${["node", ...names].join(", ")}.`
 
 /** The most failures that the summary names. */
 const maxShown = 40
@@ -90,11 +101,10 @@ const failuresIn = async (task, args, node, options) => {
 }
 
 const testWith = async (args, env) => {
-  const names = Object.keys(libraries)
   const texts = Object.fromEntries(["node", ...names].map((name) => [name, { type: "string" }]))
   const flags = Object.fromEntries(["oldest", "all", "adopt", "help"].map((name) => [name, { type: "boolean" }]))
   const { positionals: paths, values } = parseArgs({ args, options: { ...texts, ...flags }, allowPositionals: true })
-  if (values.oldest) for (const name of Object.keys(texts)) values[name] ??= "oldest"
+  if (values.oldest) for (const name of ["node", ...Object.keys(libraries)]) values[name] ??= "oldest"
   if (values.help) {
     process.stdout.write(`${usage}\n`)
     return 0

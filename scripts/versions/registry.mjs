@@ -73,11 +73,18 @@ export const libraries = Object.fromEntries(
   declared.sort(([one, a], [other, b]) => compare(one, other) || compare(b.oldest, a.oldest))
 )
 
-export const installedVersion = (name) => readManifest(`${libraries[name].folder}/node_modules/${name}`).version
+/** The libraries whose schemas `@gc/node` reads. No package declares them, so they have no oldest version. */
+export const schemaLibraries = ["arktype", "joi", "valibot", "yup", "zod"]
+
+export const installedVersion = (name) =>
+  readManifest(`${libraries[name]?.folder ?? "tests/fuzz"}/node_modules/${name}`).version
 
 /** Finds the version of a library for `oldest`, `newest`, a version or a range. */
-export const versionOf = (name, wanted) =>
-  wanted === "oldest" ? libraries[name].oldest : newestOf(name, wanted === "newest" ? "latest" : wanted)
+export const versionOf = (name, wanted) => {
+  if (wanted !== "oldest") return newestOf(name, wanted === "newest" ? "latest" : wanted)
+  if (name in libraries) return libraries[name].oldest
+  throw new Error(`no package declares an oldest version of ${name}: give a version or a range`)
+}
 
 /** A version of a library, and the nearest of each companion: not all have each patch. One without that minor version stays as it is. */
 export const withCompanions = async (name, version) => {
