@@ -14,24 +14,7 @@ import * as mini from "zod/mini"
 import * as z3 from "zod/v3"
 import { libraries } from "../src/outputs/libraries.ts"
 import { cases, marksOf, type Tree, trees } from "../src/outputs/models.ts"
-
-/** A schema with which a caller sees what has travelled. */
-const asItIs = z.unknown()
-
-/** Returns a function that serves an answer, and resolves to what is sent to a caller with a schema, or to one by name. */
-const start = async () => {
-  const net = await testCluster(["a", "b"])
-  onTestFinished(() => net.close())
-  const { a, b } = net.nodes
-  return async (output: StandardSchema<unknown>, answer: unknown, isByName = false): Promise<unknown> => {
-    const server = b.serve(procedure("get", { input: z.unknown(), output }), () => answer as never)
-    try {
-      return await net.run(isByName ? a.call("get") : a.call(procedure("get", { output: asItIs })))
-    } finally {
-      await net.run(server.close())
-    }
-  }
-}
+import { asItIs, start } from "./support/answers.ts"
 
 const resultOf = async (schema: StandardSchema<unknown>, value: unknown): Promise<unknown> => {
   const checked = await schema["~standard"].validate(structuredClone(value))
@@ -228,6 +211,22 @@ describe("the answer of a procedure", () => {
   it("has the fields of each item in a tuple of ArkType", async () => {
     const schema = type([arkChain, "...", "unknown[]", arkId])
     expect(await (await start())(schema, [row, row, row])).toEqual([chain, row, { id: 1 }])
+  })
+
+  it.each(seeds(1))("has all of a value of ArkType's object.json (seed %i)", async (seed) => {
+    const send = await start()
+    const objects = fc.dictionary(fc.string(), fc.jsonValue()).map((value) => JSON.parse(JSON.stringify(value)))
+    const arrives = fc.asyncProperty(objects, async (value) => {
+      expect(await send(type("object.json"), value)).toEqual(value)
+    })
+    await fc.assert(arrives, { ...runs(50), seed, examples: [[{ a: [1] }], [{ a: [[{ b: [null] }]] }]] })
+  })
+
+  it.each<[string, StandardSchema<unknown>]>([
+    ["ArkType", type({ "[string]": arkId })],
+    ["valibot", v.record(v.string(), v.object({ id: v.number() }))]
+  ])("has the listed fields of each item if a record of %s accepts an array", async (_, schema) => {
+    expect(await (await start())(schema, [row, row])).toEqual([{ id: 1 }, { id: 1 }])
   })
 
   it("has the required getters beside a toJSON, but no field of its own that toJSON hides", async () => {

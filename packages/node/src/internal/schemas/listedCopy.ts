@@ -47,6 +47,11 @@ const isOrdinary = (value: object): boolean =>
   Array.isArray(value) ||
   (AppValues.lossOf(value, false) === undefined && !isBoxed(value) && isRawJSON?.(value) !== true)
 
+type Items = Pick<ArrayShape, "itemAt">
+
+/** To ArkType and valibot, an array is an object whose fields are its items, so a record lists them. */
+const byIndex = (shape: ObjectShape): Items => ({ itemAt: (index) => fieldOf(shape, String(index)) })
+
 /** The copy for one member of a union. */
 interface Candidate {
   readonly copy: unknown
@@ -135,7 +140,9 @@ export class ListedCopy {
     const isArray = Array.isArray(value)
     switch (shape.kind) {
       case "object":
-        return isArray ? [] : this.#visitFields(value, shape, depth, place)
+        return isArray
+          ? this.#visitItems(value, byIndex(shape), depth, place)
+          : this.#visitFields(value, shape, depth, place)
       case "array":
         return isArray ? this.#visitItems(value, shape, depth, place) : {}
       case "open":
@@ -156,7 +163,7 @@ export class ListedCopy {
     }
   }
 
-  #visitItems(items: ReadonlyArray<unknown>, shape: ArrayShape | undefined, depth: number, place?: Place): unknown {
+  #visitItems(items: ReadonlyArray<unknown>, shape: Items | undefined, depth: number, place?: Place): unknown {
     const { length } = items
     const copy: Array<unknown> = []
     for (let index = 0; index < length; index++) {
