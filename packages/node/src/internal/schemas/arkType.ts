@@ -13,6 +13,7 @@ import {
   type Shape,
   transformed,
   union,
+  unknownLayout,
   unknownType,
   Unlisted
 } from "./shape.ts"
@@ -45,12 +46,13 @@ export interface ArkNode {
     readonly in?: ArkNode
     readonly morphs: ReadonlyArray<ArkNode | ((value: unknown) => unknown)>
     readonly structure?: { readonly inner: Structure }
-    readonly domain: string
-    readonly proto: unknown
     readonly unit: unknown
   }
   readonly basis?: ArkNode | null
   readonly resolution: ArkNode
+  readonly children: ReadonlyArray<ArkNode>
+  /** Whether the node is a type, as opposed to a constraint such as a field or a length. */
+  isRoot(): boolean
   allows(value: unknown): boolean
 }
 
@@ -77,9 +79,10 @@ const readSequence = (sequence: Sequence, read: Read): Shape => {
 
 const readStructure = ({ index = [], optional = [], required = [], sequence }: Structure, read: Read): Shape => {
   if (sequence !== undefined) return readSequence(sequence.inner, read)
-  const nodes = new Map([...required, ...optional].map(({ key, value }) => [String(key), value]))
+  const fields = [...required, ...optional].map(({ key, value }) => [String(key), value] as const)
+  const nodes = new Map(fields)
   return object(
-    Array.from(nodes, ([name, node]) => [name, read(node)] as const),
+    fields.map(([name, node]) => [name, read(node)] as const),
     index.map(({ signature, value }) => ({ shape: read(value), matches: (name) => signature.allows(name) })),
     false,
     (name, part) =>
@@ -104,7 +107,7 @@ const readMorph = ({ inner }: ArkNode, read: Read): Shape => {
   return shape
 }
 
-export const readArkType: Read = reader<ArkNode>((node, read) => {
+const readNode = (node: ArkNode, read: Read): Shape => {
   const { basis, inner } = node
   switch (node.kind) {
     case "union": {
@@ -121,10 +124,36 @@ export const readArkType: Read = reader<ArkNode>((node, read) => {
     case "unit":
       return oneOf([inner.unit])
     case "domain":
-      return inner.domain === "object" ? anyObject : scalar
     case "proto":
-      return inner.proto === Array ? anyArray : inner.proto === Object ? anyObject : scalar
+      return node.allows({}) ? anyObject : node.allows([]) ? anyArray : scalar
     default:
       throw unknownType(node.kind)
   }
+}
+
+/** Returns the types that a node or its constraints contain directly. */
+const typesIn = ({ children }: ArkNode): ReadonlyArray<ArkNode> =>
+  children.flatMap((child) => (child.isRoot() ? [child] : typesIn(child)))
+
+/** Returns those that need no shape: the basis and the keys of a structure, and the fields of an array, which JSON leaves out. */
+const shapelessIn = ({ basis, inner }: ArkNode): ReadonlyArray<ArkNode | null | undefined> => {
+  const { index = [], optional = [], required = [], sequence } = inner.structure?.inner ?? {}
+  const fields = sequence === undefined ? [] : [...required, ...optional, ...index]
+  return [basis, ...index.map(({ signature }) => signature), ...fields.map(({ value }) => value)]
+}
+
+/**
+ * The names of a node's parts are private to ArkType, and a part that has been renamed looks like one that is absent. We therefore check
+ * that no type in a node was overlooked.
+ */
+export const readArkType: Read = reader<ArkNode>((node, read) => {
+  const seen = [...shapelessIn(node)]
+  const shape = readNode(node, (part) => {
+    seen.push(part)
+    return read(part)
+  })
+  // Equal types share one node, so each has to be seen as often as it occurs.
+  const sightings = Map.groupBy(seen, (part) => part)
+  if (typesIn(node).every((part) => sightings.get(part)?.pop() !== undefined)) return shape
+  throw unknownLayout("ArkType")
 })

@@ -12,6 +12,7 @@ import {
   scalar,
   type Shape,
   union,
+  unknownLayout,
   Unlisted
 } from "./shape.ts"
 
@@ -101,7 +102,10 @@ const readType = (schema: Joi, read: Read, isLenient: boolean): Shape => {
   const { $_terms: terms, type } = schema
   if ("keys" in terms) return readObject(schema, read, isLenient)
   if ("items" in terms) return readArray(schema, read)
-  if (!("matches" in terms)) return /^(string|number|boolean|date|binary|symbol)$/.test(type) ? scalar : open
+  if (!("matches" in terms)) {
+    if (/^(object|array|alternatives)$/.test(type)) throw unknownLayout("Joi")
+    return /^(string|number|boolean|date|binary|symbol)$/.test(type) ? scalar : open
+  }
   const members = (terms.matches ?? []).flatMap((match) => match.schema ?? branchesOf(match))
   const isPlain = terms.matches?.every((match) => match.schema) && schema.$_getFlag("match") !== "all"
   return isPlain ? unionOf(members, read) : intersection(members.map(read))

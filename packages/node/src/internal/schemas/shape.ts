@@ -209,6 +209,11 @@ export const unlistedInput = (): Unlisted =>
 export const unknownType = (type: string): Unlisted =>
   new Unlisted(`it contains the unknown type "${type}"; describe that value with the library's own types`)
 
+export const unknownLayout = (library: string): Unlisted =>
+  new Unlisted(
+    `this version of ${library} stores its schemas in a way that gc can't read; upgrade gc, or go back to your previous version of ${library}`
+  )
+
 /**
  * Returns the shape of a schema that passes its `input` to a function of the app, and perhaps the result to another schema. If only
  * that schema lists fields, they needn't be those that the function reads. A loose object with some listed fields is usually a whole

@@ -1,5 +1,17 @@
 /** Reads the schemas of yup. */
-import { array, fieldsOf, lazy, object, open, reader, scalar, type Shape, transformed, unlistedInput } from "./shape.ts"
+import {
+  array,
+  fieldsOf,
+  lazy,
+  object,
+  open,
+  reader,
+  scalar,
+  type Shape,
+  transformed,
+  unknownLayout,
+  unlistedInput
+} from "./shape.ts"
 
 /** A schema, a lazy schema or a reference. Each type only has some of these parts. */
 export interface Yup {
@@ -62,6 +74,8 @@ export const readYup: Read = reader<Yup>((schema, read) => {
     case "object":
       return readObject(schema, read)
     case "array":
+      // An array without a type of items has this property too.
+      if (!("innerType" in schema)) throw unknownLayout("yup")
       return array([], schema.innerType ? read(schema.innerType) : open)
     case "tuple":
       return array(schema.spec?.types?.map(read) ?? [], scalar)
