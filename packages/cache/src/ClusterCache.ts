@@ -14,12 +14,13 @@
  *   others still reach, until its discovery has answered, and for a round trip after a long pause or a minute without reads. It also
  *   happens while two nodes with a cache are connected to a third that has one, but not to each other.
  * - A node runs one lookup at a time for a key. If that takes more than 3 seconds, a later reader starts another.
- * - Each reader gets its own copy of the plain objects, arrays and dates in a value. Other instances of classes are shared, and
- *   so is any part that the lookup has frozen at every depth. If the copies take milliseconds, the node logs a warning.
+ * - Each reader gets its own copy of the plain objects, arrays and dates in a value, including the rows of postgres.js. Other
+ *   instances of classes are shared, and so is any part that the lookup has frozen at every depth. If the copies take milliseconds,
+ *   the node logs a warning.
  * - A node clears its caches when a member goes down, when the next one joins, and after a lost message or a long pause. It also does
  *   so when a member leaves that has ever used `invalidate` or `invalidateAll`, has cut off work, or is exiting without a shutdown.
- * - A write may be part of a transaction that commits later. Unless that is one of `effect/sql`, all nodes forget its keys again after
- *   about 1 and 5 seconds. `invalidateAll` only takes effect once.
+ * - A write may be part of a transaction that commits later, as in the hook of an ORM. Unless that transaction is one of `effect/sql`,
+ *   all nodes forget its keys again after about 1 and 5 seconds. `invalidateAll` only takes effect once.
  * - A write that has failed or was cancelled can still commit later, and so can that of a member which has gone. The values that
  *   may be affected are therefore only kept for a second at first, and for twice as long after each further lookup.
  * - A node that leaves waits up to `drainTimeout` for the changes in progress. Once it has left, it looks up every read.
@@ -31,12 +32,13 @@
  *
  * In these cases, a node can serve an old value for up to `maxAge`:
  *
- * - Something has written to your database without telling the cache. That includes a write that commits more than 5 seconds after
- *   `change` has returned, or after all the nodes that knew of it have stopped. It also includes one whose node stops
- *   before it gets to call `invalidate` for the first time.
- * - The network has split: the writer, and every member that it reaches, has lost the node, which kept running. That ends when the
- *   node hears from the writer again, or when the next member joins it. Two nodes that have never had a link count as split, unless
- *   both are connected to a third with a cache.
+ * - Something has written to your database without telling the cache.
+ * - A write commits more than 5 seconds after `change` has returned, or after all the nodes that knew of it have stopped.
+ * - A node stops between a write and its very first `invalidate`. To prevent that, use `change`, or let the shutdown wait for your
+ *   requests.
+ * - The network splits, and the node keeps running while neither the writer nor any member on the writer's side can reach it. The node
+ *   catches up when it hears from the writer again, or when the next member joins it.
+ * - The writer has had no link to the node since it started or was declared down, and no third node with a cache is connected to both.
  *
  * @since 0.5.0
  */
@@ -83,7 +85,10 @@ export interface ClusterCache<Key extends string, A, E = never> {
    * `withTransaction` waits for that. After your node has left, this fails with `NotConnected` instead of writing.
    */
   readonly change: <X, E2, R>(keys: Keys<Key>, write: Effect.Effect<X, E2, R>) => Effect.Effect<X, E2 | ChannelError, R>
-  /** Makes every node forget keys after a write that has already happened. Unlike `change`, it makes the others clear their caches when your node leaves. */
+  /**
+   * Makes every node forget keys after a write that has already happened. Once you have used it, the others clear their caches when
+   * your node leaves, because it might have stopped between a write and this call. `change` doesn't have that cost.
+   */
   readonly invalidate: (keys: Keys<Key>) => Effect.Effect<void, ChannelError>
   /** Makes every node forget all keys of this cache. Otherwise, it behaves like `invalidate`. */
   readonly invalidateAll: Effect.Effect<void, ChannelError>
