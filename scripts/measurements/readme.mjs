@@ -27,22 +27,20 @@ const comparison = (performance) => {
   const table = (name) => cellsOf(performance, "bench", name)
   const burst = (row) => table("Topics")(row, "burst, per second")
   const calls = (row) => table("Calls and NATS")(row, "calls")
+  const callCpu = (row) => table("Calls")(row, "CPU")
   const allPublish = table("Every node publishes")("10 nodes, 1,000 a second", "all CPU, µs").split(" / ")
   const perUser = (column) => table("A topic for each user")("10 nodes: all CPU, µs", column)
   const hit = (row) => thousandthOf(table("Cache")(row, "a hit, all keys alike"))
+  const rowOf = (title, cellOf, ...rows) => [title, ...rows.map((row) => row && cellOf(row))]
   return markdown([
-    ["", "gc", "Redis", "NATS", "BentoCache"],
-    ["Deliveries per second, in a burst to two nodes", ...["**`@gc/node`**, a topic", "Redis", "NATS"].map(burst), ""],
-    ["Calls per second, 64 at a time", calls("**gc**, `call`"), "", calls("NATS"), ""],
-    ["10 nodes share one topic: CPU for each message, µs", ...allPublish, ""],
-    ["10 nodes, a topic for each user: CPU for each message, µs", perUser("gc"), perUser("Redis"), "", ""],
-    [
-      "Reading a cached row: CPU, µs",
-      hit("**`cluster.cache()`**"),
-      hit("A `GET` from Redis"),
-      "",
-      hit("BentoCache's memory layer")
-    ]
+    ["", "Effect API", "`@gc/node`", "Redis", "NATS"],
+    rowOf("Deliveries per second, in a burst to two nodes", burst, "", "**`@gc/node`**, a topic", "Redis", "NATS"),
+    rowOf("The same with a schema", burst, "**Effect API**, a topic", "", "Redis with the schema", "NATS with the schema"),
+    rowOf("Calls per second, 64 at a time", calls, "", "**gc**, `call`", "", "NATS"),
+    rowOf("CPU for each call, 100 at a time, µs", callCpu, "**`@gc/rpc`**, TLS", "**`@gc/node`**, TLS", "", ""),
+    ["10 nodes share one topic: CPU for each message, µs", "", ...allPublish],
+    rowOf("10 nodes, a topic for each user: CPU for each message, µs", perUser, "", "gc", "Redis", ""),
+    rowOf("Reading a cached row: CPU, µs", hit, "**`@gc/cache`**", "**`cluster.cache()`**", "A `GET` from Redis", "")
   ])
 }
 

@@ -1,5 +1,5 @@
 /**
- * Runs `chat.ts` and `chat.mjs` in the current folder, and checks that they greet each other and leave after Ctrl-C. The arguments are the
+ * Runs `members.ts` and `chat.mjs` in the current folder, and checks that they form a cluster and leave after Ctrl-C. The arguments are the
  * command that starts Node.
  */
 import { spawn } from "node:child_process"
@@ -39,17 +39,14 @@ const until = async (what, holds) => {
   process.stdout.write(`ok: ${what}\n`)
 }
 
-const programs = ["chat.ts", "chat.mjs"].map(start)
+const programs = ["members.ts", "chat.mjs"].map(start)
 const [withEffect, plain] = programs
 try {
-  for (const { file, output } of programs)
-    await until(
-      `${file} is greeted by both nodes`,
-      () => new Set(output().match(/node-\w+(?=@\S+: hello)/g)).size === 2
-    )
+  await until("members.ts sees both nodes", () => new Set(withEffect.output().match(/^Up: \S+/gm)).size === 2)
+  await until("chat.mjs receives its greeting", () => /^node-\S+: hello/m.test(plain.output()))
   withEffect.interrupt()
-  await until("chat.mjs sees chat.ts leave after Ctrl-C", () => / has left$/m.test(plain.output()))
-  await until("chat.ts exits with code 0", () => withEffect.code() === 0)
+  await until("chat.mjs sees members.ts leave after Ctrl-C", () => / has left$/m.test(plain.output()))
+  await until("members.ts exits with code 0", () => withEffect.code() === 0)
   plain.interrupt()
   await until("chat.mjs exits with code 130 after Ctrl-C", () => plain.code() === 130)
 } finally {

@@ -35,7 +35,7 @@ const project = mkdtempSync(join(tmpdir(), "gc readme-"))
 
 const install = () => {
   writeFileSync(join(project, "package.json"), JSON.stringify({ private: true, type: "module" }))
-  writeFileSync(join(project, "chat.ts"), firstBlock("ts"))
+  writeFileSync(join(project, "members.ts"), firstBlock("ts"))
   writeFileSync(join(project, "chat.mjs"), firstBlock("js"))
   const effect = `effect@${JSON.parse(read("packages/rpc/package.json")).peerDependencies.effect}`
   return run("npm", ["install", "--no-audit", "--no-fund", "--loglevel=error", effect, ...tarballs], { cwd: project })

@@ -49,5 +49,5 @@ export const patched = (code: string, diff: string): string => {
 }
 
 /** The README's Effect program after its `diff`, which prepares it for several machines. */
-export const chatWithDns = (): string =>
+export const membersWithDns = (): string =>
   patched(codeOf("README.md", "ts")[0] ?? "", codeOf("README.md", "diff")[0] ?? "")
