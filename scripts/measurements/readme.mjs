@@ -35,7 +35,14 @@ const comparison = (performance) => {
   return markdown([
     ["", "Effect API", "`@gc/node`", "Redis", "NATS"],
     rowOf("Deliveries per second, in a burst to two nodes", burst, "", "**`@gc/node`**, a topic", "Redis", "NATS"),
-    rowOf("The same with a schema", burst, "**Effect API**, a topic", "", "Redis with the schema", "NATS with the schema"),
+    rowOf(
+      "The same with a schema",
+      burst,
+      "**Effect API**, a topic",
+      "",
+      "Redis with the schema",
+      "NATS with the schema"
+    ),
     rowOf("Calls per second, 64 at a time", calls, "", "**gc**, `call`", "", "NATS"),
     rowOf("CPU for each call, 100 at a time, µs", callCpu, "**`@gc/rpc`**, TLS", "**`@gc/node`**, TLS", "", ""),
     ["10 nodes share one topic: CPU for each message, µs", "", ...allPublish],
