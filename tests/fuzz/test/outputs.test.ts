@@ -14,7 +14,7 @@ import * as mini from "zod/mini"
 import * as z3 from "zod/v3"
 import { libraries } from "../src/outputs/libraries.ts"
 import { cases, marksOf, type Tree, trees } from "../src/outputs/models.ts"
-import { asItIs, start } from "./support/answers.ts"
+import { start } from "./support/answers.ts"
 
 const resultOf = async (schema: StandardSchema<unknown>, value: unknown): Promise<unknown> => {
   const checked = await schema["~standard"].validate(structuredClone(value))

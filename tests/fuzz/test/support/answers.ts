@@ -4,7 +4,7 @@ import { onTestFinished } from "vitest"
 import * as z from "zod"
 
 /** A schema with which a caller sees what has travelled. */
-export const asItIs = z.unknown()
+const asItIs = z.unknown()
 
 /** Returns a function that serves an answer, and resolves to what is sent to a caller with a schema, or to one by name. */
 export const start = async () => {
