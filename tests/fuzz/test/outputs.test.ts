@@ -229,6 +229,24 @@ describe("the answer of a procedure", () => {
     expect(await (await start())(schema, [row, row])).toEqual([{ id: 1 }, { id: 1 }])
   })
 
+  const listOrObject = Joi.alternatives().conditional(Joi.array(), {
+    // oxlint-disable-next-line unicorn/no-thenable
+    then: Joi.array().items(joiId),
+    otherwise: Joi.object()
+  })
+
+  it.each<[string, StandardSchema<unknown>, unknown]>([
+    ["a loose branch of Joi", listOrObject, [{ id: 1 }]],
+    ["a loose object of zod with a fallback", z.looseObject({}).catch({}), []],
+    ["a record of zod with a fallback", z.record(z.string(), z.unknown()).catch({}), []]
+  ])("doesn't get the items of an array from %s, which only accepts objects", async (_, schema, expected) => {
+    expect(await (await start())(schema, [row])).toEqual(expected)
+  })
+
+  it("has all of an array that a custom type of yup accepts", async () => {
+    expect(await (await start())(yup.mixed({ type: "array", check: Array.isArray }), [row])).toEqual([row])
+  })
+
   it("has the required getters beside a toJSON, but no field of its own that toJSON hides", async () => {
     class Document {
       hash = "secret"

@@ -83,7 +83,11 @@ const readStructure = ({ index = [], optional = [], required = [], sequence }: S
   const nodes = new Map(fields)
   return object(
     fields.map(([name, node]) => [name, read(node)] as const),
-    index.map(({ signature, value }) => ({ shape: read(value), matches: (name) => signature.allows(name) })),
+    index.map(({ signature, value }) => ({
+      shape: read(value),
+      matches: (name) => signature.allows(name),
+      listsItems: true
+    })),
     false,
     (name, part) =>
       part === undefined ? required.every(({ key }) => key !== name) : nodes.get(name)?.allows(part) === true

@@ -49,8 +49,10 @@ const isOrdinary = (value: object): boolean =>
 
 type Items = Pick<ArrayShape, "itemAt">
 
-/** To ArkType and valibot, an array is an object whose fields are its items, so a record lists them. */
-const byIndex = (shape: ObjectShape): Items => ({ itemAt: (index) => fieldOf(shape, String(index)) })
+/** Returns the items that the shape of an object lists, which are usually none. */
+const itemsOf = (shape: ObjectShape): Items => ({
+  itemAt: (index) => (shape.others.some(({ listsItems }) => listsItems) ? fieldOf(shape, String(index)) : undefined)
+})
 
 /** The copy for one member of a union. */
 interface Candidate {
@@ -141,7 +143,7 @@ export class ListedCopy {
     switch (shape.kind) {
       case "object":
         return isArray
-          ? this.#visitItems(value, byIndex(shape), depth, place)
+          ? this.#visitItems(value, itemsOf(shape), depth, place)
           : this.#visitFields(value, shape, depth, place)
       case "array":
         return isArray ? this.#visitItems(value, shape, depth, place) : {}

@@ -41,6 +41,8 @@ export type Admits = (name: string, part: unknown) => boolean
 export interface Others {
   readonly shape: Shape
   readonly matches?: (name: string) => boolean
+  /** Whether the library accepts an array here, as an object whose fields are its items. ArkType and valibot do. */
+  readonly listsItems?: boolean
 }
 
 export interface ArrayShape extends Checked {

@@ -84,10 +84,11 @@ export const readValibot: Read = reader<Valibot>((schema, read) => {
     case "strict_object":
     case "object_with_rest": {
       const admits = admitsBySchemas(schema.entries, (field) => field.type === "exact_optional")
-      return object(fieldsOf(schema.entries, read), rest ? [{ shape: rest }] : [], type === "strict_object", admits)
+      const others = rest ? [{ shape: rest, listsItems: true }] : []
+      return object(fieldsOf(schema.entries, read), others, type === "strict_object", admits)
     }
     case "record":
-      return object([], [{ shape: read(schema.value) }])
+      return object([], [{ shape: read(schema.value), listsItems: true }])
     case "array":
       return array([], read(schema.item))
     case "tuple":

@@ -74,8 +74,8 @@ export const readYup: Read = reader<Yup>((schema, read) => {
     case "object":
       return readObject(schema, read)
     case "array":
-      // An array without a type of items has this property too.
-      if (!("innerType" in schema)) throw unknownLayout("yup")
+      // yup's own arrays always have this property, unlike a `mixed` that calls its type "array".
+      if ("of" in schema && !("innerType" in schema)) throw unknownLayout("yup")
       return array([], schema.innerType ? read(schema.innerType) : open)
     case "tuple":
       return array(schema.spec?.types?.map(read) ?? [], scalar)
