@@ -82,14 +82,20 @@ describe.each([
   })
 
   it.each(["websocket", "polling"])(
-    "finishes the handler of any event, and acknowledges it to a client with the transport %s",
+    "finishes the handler of any event, acknowledges it and says goodbye to a client with the transport %s",
     async (transport) => {
       const { cluster, io, port, warnings } = await start({ drainDelay: 1_000 })
       io.on("connection", (socket) => socket.on("transfer", (answer) => sleep(1_200).then(() => answer("credited"))))
-      const { socket } = await connect(port, "/", transport)
+      io.on("connection", (socket) => socket.on("disconnecting", () => void socket.emit("bye")))
+      // Over a real network, the next poll takes a while to arrive.
+      io.engine.use((_request: unknown, _response: unknown, next: () => void) => void setTimeout(next, 100))
+      const { heard, socket } = await connect(port, "/", transport)
+      const disconnected = new Promise((resolve) => socket.once("disconnect", resolve))
       const leaving = cluster.leave()
       const answer = socket.timeout(20_000).emitWithAck("transfer")
       expect([await answer, await leaving, warnings]).toEqual(["credited", undefined, []])
+      await disconnected
+      expect(heard).toContainEqual(["bye"])
     }
   )
 
