@@ -34,7 +34,7 @@ const runBoth = Effect.fnUntraced(function* (
     yield* both.matched(report)
     assert.notMatch(both.child.stdout, /\bERROR\b|Uncaught/)
   })
-  return { child: both.child, namesTwo, stopSecond }
+  return { both, namesTwo, stopSecond }
 })
 
 const hasLeft = /^first> node-\w+@\S+ has left$/m
@@ -67,10 +67,10 @@ describe("the README", () => {
     Effect.gen(function* () {
       // The machine has no DNS server, so chat.mjs is told where the other node listens.
       const env = { GC_DISCOVERY_STATIC_NODES: "127.0.0.1:4370" }
-      const { child, namesTwo, stopSecond } = yield* runBoth(["chat.mjs", "members.ts"], membersWithDns(), env)
+      const { both, namesTwo, stopSecond } = yield* runBoth(["chat.mjs", "members.ts"], membersWithDns(), env)
       yield* namesTwo(/^Up: \S+$/gm)
+      yield* both.matched(/web\.internal/)
       yield* stopSecond("SIGINT", hasLeft)
-      assert.include(child.stdout, "web.internal")
     })
   )
 })
