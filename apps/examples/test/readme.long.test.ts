@@ -70,6 +70,8 @@ describe("the README", () => {
       const { both, namesTwo, stopSecond } = yield* runBoth(["chat.mjs", "members.ts"], membersWithDns(), env)
       yield* namesTwo(/^Up: \S+$/gm)
       yield* both.matched(/web\.internal/)
+      // The chat only listens for "left" once `join()` has resolved.
+      yield* both.matched(/^first> \S+: hello$/m)
       yield* stopSecond("SIGINT", hasLeft)
     })
   )
