@@ -1,4 +1,4 @@
-import { departureOf, readFailedRuns, readLostJobs } from "../../leader/internal/memory/lostJobs.ts"
+import { readFailedRuns } from "../../leader/internal/memory/lostJobs.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { JobReport, JobStatus } from "../Observer.ts"
 import { readJobs } from "./participants.ts"
@@ -24,12 +24,6 @@ export const withTroubles = (
       const isLatest = job.failure === undefined || (at ?? 0) > (job.failure.at ?? 0)
       if (isLatest) jobs.set(name, { ...job, failure: { node, ...(at !== undefined && { at }) } })
     }
-  }
-  // A node of 0.7.0 only says in its metadata how the last candidate has gone.
-  for (const [name, lost] of members.flatMap(({ metadata }) => [...readLostJobs(metadata)])) {
-    const job = jobOf(name)
-    if (job.leaderless?.lastCandidate === lost.candidate.name)
-      jobs.set(name, { ...job, leaderless: { ...departureOf(lost), ...job.leaderless } })
   }
   // A node withdraws for a while after its job has failed, and then tries again.
   for (const [node, { failingJobs }] of reports) {
