@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 
-export const lastRelease = { version: "0.7.0", commit: "e17328eb7d3b10d4973a2d8b377e597a39271f1f" } as const
+export const lastRelease = { version: "0.8.0", commit: "9b57cfdb3683f4d8b853b6268e082b7b62145d7e" } as const
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 const cache = fileURLToPath(new URL("../.released/", import.meta.url))
