@@ -10,8 +10,8 @@ const alone = [
   "packages/discovery-postgres/interop/many.test.ts",
   "packages/discovery-redis/interop/many.test.ts",
   // These also build the packages, which another test would do at the same time.
-  "apps/examples/interop/aiSdk.test.ts",
-  "apps/examples/interop/packed.test.ts",
+  "tests/manual/interop/aiSdk.test.ts",
+  "tests/manual/interop/packed.test.ts",
   ...sized(
     [],
     [

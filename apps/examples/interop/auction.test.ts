@@ -14,7 +14,7 @@ import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { AuctionLive } from "../src/auctions/auction.ts"
 import { RoutesLive } from "../src/auctions/routes.ts"
-import { follow } from "../test/support/http.ts"
+import { follow } from "@gc/harness/http"
 import { proxyTo } from "./support/databaseFaults.ts"
 
 const Postgres = Context.Service<Server>("test/Postgres")

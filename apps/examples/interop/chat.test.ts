@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
-import { asFirst, machine, requireMachines } from "../test/support/machine.ts"
+import { asFirst, machine, requireMachines } from "@gc/harness/offline"
 
 const browsers = new URL("support/threeChats.mjs", import.meta.url)
 

@@ -7,7 +7,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { promisify } from "node:util"
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished } from "vitest"
-import { root } from "../test/support/snippets.ts"
+import { root } from "@gc/harness/markdown"
 
 const page = "docs/guides/pubsub-libraries.md"
 

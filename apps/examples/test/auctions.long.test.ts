@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { Auction, AuctionLive } from "../src/auctions/auction.ts"
 import { ReportLive } from "../src/auctions/report.ts"
-import { root } from "./support/snippets.ts"
+import { root } from "@gc/harness/markdown"
 
 const DatabaseLive = SqliteClient.layer({ filename: ":memory:" })
 /** Fewer shards need fewer statements. */

@@ -5,7 +5,7 @@ import { Effect, Fiber } from "effect"
 import { once } from "node:events"
 import { request } from "node:http"
 import { connect } from "node:net"
-import { follow, linesOf } from "./support/http.ts"
+import { follow, linesOf } from "@gc/harness/http"
 import { extensions, makeCluster } from "./support/recipes.ts"
 
 /** Together, these messages are much larger than a server's limit and the buffers of the operating system. */

@@ -4,8 +4,8 @@ import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { asFirst, firstOf, machine, requireMachines } from "./support/machine.ts"
-import { root } from "./support/snippets.ts"
+import { asFirst, firstOf, machine, requireMachines } from "@gc/harness/offline"
+import { root } from "@gc/harness/markdown"
 
 const program = (extension: string): string => join(root, `apps/examples/src/express/server.${extension}`)
 

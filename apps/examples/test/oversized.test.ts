@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import { connect } from "node:net"
-import { linesOf } from "./support/http.ts"
+import { linesOf } from "@gc/harness/http"
 import { extensions, makeCluster } from "./support/recipes.ts"
 import { assertDisconnectsSlowReaders } from "./support/slowReader.ts"
 

@@ -1,14 +1,13 @@
-/** Tests the rarer cases of src/pubsub/resumable-stream.mjs. interop/aiSdk.test.ts runs it with Next.js and the AI SDK. */
+/** Tests the rarer cases of src/pubsub/resumable-stream.mjs. tests/manual runs it with Next.js and the AI SDK. */
 import { type Cluster, join } from "@gc/node"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
 import { createResumableStreamContext } from "../src/pubsub/resumable-stream.mjs"
-import { sharedCookie } from "./support/project.ts"
 
 const startNode = (seeds: ReadonlyArray<string>): Promise<Cluster> =>
   join(
     {
       cluster: "shop",
-      cookie: sharedCookie.GC_COOKIE,
+      cookie: `hex:${"5a".repeat(32)}`,
       transport: { tcp: { host: "127.0.0.1", port: 0 } },
       discovery: { static: { nodes: seeds } }
     },

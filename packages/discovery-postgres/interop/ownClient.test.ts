@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { postgres } from "@gc/harness/postgres"
 import { until } from "@gc/harness/until"
-import { contextOf, run } from "@gc/registry-tests/nodes"
+import { contextOf, run } from "@gc/discovery-tests/nodes"
 import * as Effect from "effect/Effect"
 import { once } from "node:events"
 import { type AddressInfo, connect, createServer } from "node:net"

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Postgres from "@gc/discovery-postgres"
 import { clientOf, type Database, postgres } from "@gc/harness/postgres"
-import { forFile } from "@gc/registry-tests/forFile"
-import { contextOf, run, untilFinds } from "@gc/registry-tests/nodes"
+import { forFile } from "@gc/discovery-tests/forFile"
+import { contextOf, run, untilFinds } from "@gc/discovery-tests/nodes"
 import * as Effect from "effect/Effect"
 import { ownSourceAt, sourceAt } from "./source.ts"
 

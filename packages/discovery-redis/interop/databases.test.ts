@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { until } from "@gc/harness/until"
-import { contextOf, run, untilFinds } from "@gc/registry-tests/nodes"
+import { contextOf, run, untilFinds } from "@gc/discovery-tests/nodes"
 import * as Effect from "effect/Effect"
 import { once } from "node:events"
 import { type AddressInfo, connect, createServer } from "node:net"

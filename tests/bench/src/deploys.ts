@@ -1,7 +1,7 @@
 /** Counts the POSTs that rolling deploys lose behind nginx, with the manual's configuration and with nginx's default. */
 import * as Effect from "effect/Effect"
-import { effectApp, manualConfiguration, nodeApp } from "@gc/examples/interop/support/behindNginx.ts"
-import { rollingDeploys } from "@gc/examples/interop/support/rollingDeploys.ts"
+import { effectApp, manualConfiguration, nodeApp } from "@gc/manual-tests/interop/support/behindNginx.ts"
+import { rollingDeploys } from "@gc/manual-tests/interop/support/rollingDeploys.ts"
 import { deployUnits } from "./labels.ts"
 import { Samples } from "./samples.ts"
 import type { RunSection } from "./section.ts"

@@ -17,7 +17,7 @@ import { priceOf, SayLive, Shop } from "../../src/chat-server/procedures.ts"
 import { Feed, Online, Rooms } from "../../src/chat-server/services.ts"
 import { setTitle, Titles } from "../../src/chat-server/titles.ts"
 import { WorkLive } from "../../src/chat-server/work.ts"
-import { root } from "../support/snippets.ts"
+import { root } from "@gc/harness/markdown"
 
 const DatabaseLive = SqliteClient.layer({ filename: ":memory:" })
 const ServicesLive = Layer.mergeAll(Rooms.layer, Feed.layer, Online.layer)

@@ -6,7 +6,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { assert } from "vitest"
 import { recipe } from "./recipes.ts"
-import { root } from "./snippets.ts"
+import { root } from "@gc/harness/markdown"
 
 /** Builds a Nitro app from the recipe and the configuration in its README, and returns the program of its server. */
 export const buildWithNitro = Effect.gen(function* () {
