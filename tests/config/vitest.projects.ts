@@ -34,7 +34,10 @@ export const common: TestUserConfig = {
   ...shared,
   execArgv: [quickStart],
   exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
-  setupFiles: process.platform === "win32" ? ["tests/config/vitest.windows.ts"] : []
+  setupFiles: [
+    ...(process.platform === "win32" ? ["tests/config/vitest.windows.ts"] : []),
+    ...(process.env["TEST_COSTS"] ? ["tests/config/vitest.costs.ts"] : [])
+  ]
 }
 
 /** Hooks get longer than tests, because on a busy disk it can take minutes to delete the projects that a test has installed. */
