@@ -1,6 +1,6 @@
 /**
- * Tests docs/recipes/nextjs.md with real Next.js servers: `pnpm exec node scripts/release/next-check.mjs`. It installs Next.js and the packed @gc/node in a temporary
- * folder, and builds an app from the files that the manual shows. That takes too long for each push, so the nightly workflow runs it.
+ * Tests docs/recipes/nextjs.md with real Next.js servers: `pnpm exec node scripts/release/next-check.mjs`. It builds an app from the
+ * packed @gc/node and the files that the manual shows. That takes too long for each push, so the nightly workflow runs it.
  */
 import assert from "node:assert/strict"
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -9,16 +9,16 @@ import { dirname, join } from "node:path"
 import { after, afterEach, before, beforeEach, describe, it } from "node:test"
 import { setTimeout } from "node:timers/promises"
 import { Child, patience } from "../../tests/harness/src/Child.ts"
+import { installWithNext } from "../../tests/harness/src/packed.ts"
 import { freePort } from "../../tests/harness/src/ports.ts"
 import { root } from "../shared/bootstrap.mjs"
-import "../build/packages.mjs"
-import { pack } from "./pack.mjs"
-import { packages } from "../shared/sources.mjs"
+import { readManifest } from "../shared/sources.mjs"
 import { run } from "../shared/spawn.mjs"
 
 const recipe = readFileSync(join(root, "docs/recipes/nextjs.md"), "utf8")
 const frameworks = readFileSync(join(root, "docs/guides/frameworks.md"), "utf8")
 const [, version] = /App Router of Next\.js (\d+\.\d+\.\d+)/.exec(recipe)
+assert.equal(version, readManifest("scripts/tools/nextjs").devDependencies.next, "the recipe names another Next.js")
 
 /** The example that follows the name of a file in a page. */
 const shownIn = (page, file) =>
@@ -153,13 +153,7 @@ const startServer = async (...peers) => {
 
 before(async () => {
   mkdirSync(project)
-  writeFileSync(join(project, "package.json"), JSON.stringify({ name: "shop", private: true }))
-  const tarballs = await pack(
-    packages().filter(({ manifest }) => manifest.name === "@gc/node"),
-    place
-  )
-  const libraries = [`next@${version}`, "react@19.3.1", "react-dom@19.3.1"]
-  await runInProject("npm", "install", "--no-audit", "--no-fund", "--ignore-scripts", ...libraries, ...tarballs)
+  await installWithNext(project)
 })
 
 after(() => rmSync(place, { recursive: true, force: true }))

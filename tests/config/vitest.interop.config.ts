@@ -9,9 +9,6 @@ const alone = [
   "tests/processes/interop/nemesis.test.ts",
   "packages/discovery-postgres/interop/many.test.ts",
   "packages/discovery-redis/interop/many.test.ts",
-  // These also build the packages, which another test would do at the same time.
-  "tests/manual/interop/aiSdk.test.ts",
-  "tests/manual/interop/packed.test.ts",
   ...sized(
     [],
     [

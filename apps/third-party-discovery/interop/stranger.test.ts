@@ -18,6 +18,7 @@ import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, assert, beforeAll, describe, it, onTestFinished } from "vitest"
 import { lastRelease } from "../../../tests/harness/src/lastRelease.ts"
+import { tarballs as allTarballs } from "../../../tests/harness/src/packed.ts"
 import { sized } from "../../../tests/harness/src/size.ts"
 import { type Etcd, startEtcd } from "../template/test/server.ts"
 import { type Program, run, start } from "./commands.ts"
@@ -33,13 +34,8 @@ let tarballs: Readonly<Record<string, string>> = {}
 
 beforeAll(async () => {
   place = mkdtempSync(join(tmpdir(), "gc-stranger-"))
-  await run(root, 240, "node", "scripts/build/packages.mjs")
-  const made = packed.map(async (name) => {
-    const to = join(place, "tarballs", name)
-    await run(join(root, "packages", name), 60, "pnpm", "pack", "--pack-destination", to)
-    return [name, join(to, readdirSync(to)[0] ?? "")] as const
-  })
-  tarballs = Object.fromEntries(await Promise.all(made))
+  const all = await allTarballs()
+  tarballs = Object.fromEntries(Object.entries(all).filter(([name]) => packed.includes(name)))
 }, 300_000)
 
 afterAll(() => rmSync(place, { recursive: true, force: true }))

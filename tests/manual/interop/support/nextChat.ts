@@ -1,13 +1,13 @@
 /** Builds a chat app on Next.js and the AI SDK from packed packages, with the files that the recipe for resumable streams shows. */
 import { node } from "@gc/harness/Child"
-import { start } from "@gc/harness/start"
+import { installWithNext } from "@gc/harness/packed"
+import { folder, start } from "@gc/harness/start"
 import { Effect } from "effect"
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { codeOf, root } from "@gc/harness/markdown"
 import type { App } from "./behindNginx.ts"
-import { install } from "./packed.ts"
 
 export const recipe = "docs/recipes/resumable-streams.md"
 
@@ -126,15 +126,8 @@ const load = <Module>(...path: ReadonlyArray<string>): Effect.Effect<Module> =>
 
 /** Builds the app, which keeps its chats in the folder `chats`. Returns it with the SDK's client. */
 export const buildChat = Effect.fnUntraced(function* (chats: string) {
-  const { ensureTools } = yield* load<{ ensureTools: (name: string) => Promise<string> }>(
-    root,
-    "scripts/setup/install.mjs"
-  )
-  const tools = yield* Effect.promise(() => ensureTools("nextjs"))
-  const modules = yield* install
-  // Next.js doesn't follow a link out of its project.
-  cpSync(join(tools, "node_modules"), modules, { recursive: true, verbatimSymlinks: true })
-  const project = dirname(modules)
+  const project = yield* folder
+  const modules = yield* Effect.promise(() => installWithNext(project))
   for (const [name, code] of Object.entries(files)) {
     mkdirSync(dirname(join(project, name)), { recursive: true })
     writeFileSync(join(project, name), code)
