@@ -1,5 +1,6 @@
 /** Servers in virtual time that a supervisor restarts, and work that can end their process. */
 import type { Cluster } from "@gc/core/Cluster"
+import { closable } from "@gc/harness/closable"
 import { TestNodes } from "@gc/testkit"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import * as Clock from "effect/Clock"
@@ -27,6 +28,8 @@ interface Server {
   readonly node: TestNodes.TestNode
   /** Closed once the process has died, so that it can't reach the database. */
   readonly awake: Latch.Latch
+  /** Closes the app's layers without a signal. */
+  readonly close: Effect.Effect<void>
 }
 
 /** How a crash ends its process: at once, or with an uncaught exception or a rejection, which the app handles by stopping cleanly. */
@@ -51,7 +54,7 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
   /** When each dead server is replaced. */
   const restarts = new Map<string, number>()
   /** The servers that are about to stop after an uncaught exception. */
-  const stopping = new Map<string, TestNodes.TestNode>()
+  const stopping = new Map<string, Server>()
   /** The deaths that the work has caused, with the number of servers that were left. */
   const crashes: Array<{ readonly host: string; readonly at: number; readonly left: number }> = []
   let isOver = false
@@ -70,32 +73,34 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
     Effect.sync(() => servers.get(host)?.node.cluster.unstableInternals().shutdown.begin())
 
   /** Makes a server stop after an uncaught exception. The other servers see that exception too, because they share this process. */
-  const throwUncaught = (host: string, { node }: Server) =>
+  const throwUncaught = (host: string, server: Server) =>
     Effect.suspend(() => {
       servers.delete(host)
-      stopping.set(host, node)
+      stopping.set(host, server)
       if (ending === "rejects") return rejection
       return Effect.sync(() => process.emit("uncaughtExceptionMonitor", new Error("a bug"), "uncaughtException"))
     })
 
   const launch = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {
-    const server = { node, awake: Latch.makeUnsafe(true) }
-    servers.set(host, server)
+    const awake = Latch.makeUnsafe(true)
     // The finalizers of a dead process run when the test ends.
-    yield* Effect.addFinalizer(() => Effect.suspend(() => ((isOver = true), server.awake.open)))
-    const crash = Effect.suspend(() => {
+    yield* Effect.addFinalizer(() => Effect.suspend(() => ((isOver = true), awake.open)))
+    const crash: Effect.Effect<never> = Effect.suspend(() => {
       if (isOver || servers.get(host) !== server) return Effect.never
       crashes.push({ host, at: now(), left: servers.size - 1 })
       const end = ending === "dies" ? kill(host) : throwUncaught(host, server)
       return Effect.andThen(Effect.forkDetach(end, { startImmediately: true }), Effect.never)
     })
-    yield* node.build(
+    const { close, layer } = closable(
       app(crash, host).pipe(
         Layer.provide(ClusterWorkflowEngine.layer),
         Layer.provide(EffectCluster.layer(options)),
-        Layer.provide(Layer.effect(SqlClient, connect(server.awake.await)))
+        Layer.provide(Layer.effect(SqlClient, connect(awake.await)))
       )
     )
+    const server: Server = { node, awake, close }
+    servers.set(host, server)
+    yield* node.build(layer)
   })
 
   const replace = (host: string) => Effect.flatMap(start(host), (node) => launch(host, node))
@@ -104,8 +109,9 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
   const pass = Effect.fnUntraced(function* (seconds: number) {
     for (const until = now() + seconds * 1_000; now() < until;) {
       yield* TestClock.adjust(250)
-      for (const [host, node] of stopping) {
+      for (const [host, { close, node }] of stopping) {
         stopping.delete(host)
+        yield* run(close)
         yield* node.stop
         restarts.set(host, now() + restartDelay)
       }

@@ -5,6 +5,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Leader } from "@gc/core"
 import { seeds } from "@gc/harness/size"
+import { closable } from "@gc/harness/closable"
 import { TestNodes } from "@gc/testkit"
 import { Clock, Effect, Layer, Random } from "effect"
 import { TestClock } from "effect/testing"
@@ -28,11 +29,14 @@ const pick = <A>(choices: ReadonlyArray<A>) =>
 const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
   const clock = yield* Clock.Clock
   const now = () => clock.currentTimeMillisUnsafe()
-  const { nodes, start } = yield* TestNodes.make(hosts, { network: { seed } })
+  const lines: Array<string> = []
+  // What a node writes at its signal is logged by the node, and not by the schedule's layer.
+  const logged = Effect.provide(logging(lines))
+  const net = yield* logged(TestNodes.make(hosts, { network: { seed } }))
   const up = new Map<string, TestNodes.TestNode>()
+  const closings = new Map<string, Effect.Effect<void>>()
   const story: Array<string> = []
   const problems: Array<string> = []
-  const lines: Array<string> = []
   const tell = (text: string) => void story.push(`${now() / 1_000} ${text}`)
 
   const isDurable = memory === "a shared store" || memory === "lastRun"
@@ -98,7 +102,9 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
     const hasLastRun = memory === "lastRun" || (memory === "a mix" && host !== "b")
     const options = hasLastRun ? { cron, lastRun } : hasStore ? { cron, store } : { cron }
     tell(`start ${host}${hasLastRun ? " with lastRun" : ""}`)
-    yield* node.build(Layer.provide(Leader.layerSchedule("report", options, run(host, hasLastRun)), logging(lines)))
+    const { close, layer } = closable(Leader.layerSchedule("report", options, run(host, hasLastRun)))
+    yield* node.build(Layer.provide(layer, logging(lines)))
+    closings.set(host, close)
     up.set(host, node)
   })
 
@@ -110,10 +116,14 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
     const untold = memory === "a mix" ? 10_000 : 1_100
     if (how === "kill") forget((_, ending) => ending.host === host && ending.at > now() - untold)
     if (how === "kill" && running === host) running = undefined
+    // The app on the first host ends without a signal.
+    if (how === "stop" && host === hosts[0]) yield* net.run(closings.get(host)!)
     yield* node[how]
   })
   const startMissing = Effect.forEach(hosts, (host) =>
-    Effect.suspend(() => (up.has(host) ? Effect.void : Effect.flatMap(start(host), (node) => join(host, node))))
+    Effect.suspend(() =>
+      up.has(host) ? Effect.void : Effect.flatMap(logged(net.start(host)), (node) => join(host, node))
+    )
   )
   const heal = Effect.sync(() => {
     tell("heal")
@@ -155,7 +165,7 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
   if (isDurable || hasStore) steps.push(breakStore, breakStore)
   if (isDurable) steps.push(corrupt)
 
-  for (const host of hosts) yield* join(host, nodes[host])
+  for (const host of hosts) yield* join(host, net.nodes[host])
   for (let count = 0; count < 12; count++) {
     yield* TestClock.adjust(yield* Random.nextIntBetween(5_000, 25_000))
     yield* Effect.flatten(pick(steps))

@@ -1,4 +1,5 @@
 import type { Cluster } from "@gc/core/Cluster"
+import { closable } from "@gc/harness/closable"
 import { TestNodes } from "@gc/testkit"
 import { Clock, Effect, Layer, type Scope } from "effect"
 import { TestClock } from "effect/testing"
@@ -24,6 +25,8 @@ export const supervised = Effect.fnUntraced(function* (
   const logged = Effect.provide(logging(lines))
   const world = yield* logged(TestNodes.make(hosts, { network: { seed } }))
   const up = new Map<string, TestNodes.TestNode>()
+  /** Closes the layers of each server, which then stops without a signal unless it has had one. */
+  const closings = new Map<string, Effect.Effect<void>>()
   const restartsAt = new Map<string, number>()
   /** The servers that are down because of their work. */
   const crashed = new Set<string>()
@@ -37,7 +40,7 @@ export const supervised = Effect.fnUntraced(function* (
       restartsAt.set(host, now() + delay)
       fewest = Math.min(fewest, up.size)
       if (how === "crash") mostCrashed = Math.max(mostCrashed, crashed.add(host).size)
-      return how === "stop" ? node.stop : node.kill
+      return how === "stop" ? Effect.andThen(world.run(closings.get(host)!), node.stop) : node.kill
     })
   /** Lets a server get a signal, on which it doesn't get as far as leaving. */
   const signal = (host: string): Effect.Effect<void> =>
@@ -50,7 +53,9 @@ export const supervised = Effect.fnUntraced(function* (
       Effect.andThen(Effect.suspend(() => (up.get(host) === node ? end(host, "crash") : Effect.void))),
       Effect.andThen(Effect.never)
     )
-    return node.build(Layer.provide(app({ host, crash }), logging(lines)))
+    const { close, layer } = closable(Layer.provide(app({ host, crash }), logging(lines)))
+    closings.set(host, close)
+    return node.build(layer)
   }
   /** Lets time pass, and restarts the servers that have ended. */
   const pass = Effect.fnUntraced(function* (seconds: number) {

@@ -1,4 +1,5 @@
 /** A cluster in virtual time, made with the test tools of either API. */
+import { closable } from "@gc/harness/closable"
 import { testCluster } from "@gc/node/testing"
 import { TestNodes } from "@gc/testkit"
 import * as Context from "effect/Context"
@@ -29,7 +30,7 @@ export interface Net<Host extends string> {
   readonly advance: (seconds: number) => Promise<void>
   /** Lets the promises of an app wait in virtual time. */
   readonly sleep: (seconds: number) => Promise<void>
-  /** Shuts a node down, and returns how many whole seconds that has taken. */
+  /** Shuts a node down without a signal, and returns how many whole seconds that has taken. */
   readonly stop: (host: Host) => Promise<number>
   readonly kill: (host: Host) => Promise<void>
   readonly freeze: (host: Host) => Promise<void>
@@ -77,15 +78,21 @@ const withEffect = async <Host extends string>(hosts: ReadonlyArray<Host>): Prom
   const making = Effect.andThen(TestClock.setTime(startedAt), TestNodes.make(hosts))
   const scope = Scope.makeUnsafe()
   onTestFinished(() => perform(Scope.close(scope, Exit.void)))
-  const { network, nodes } = await perform(Scope.provide(making, scope))
+  const { network, nodes, run } = await perform(Scope.provide(making, scope))
   await perform(TestClock.adjust("1 second"))
+  /** What closes the layers of each host, with the latest first. */
+  const closings = new Map<Host, Array<Effect.Effect<void>>>()
+  const stop = (host: Host) => Effect.andThen(run(Effect.all(closings.get(host) ?? [])), nodes[host].stop)
   return {
     logs: lines,
-    on: async <A>(host: Host, { effect }: Code<A>) =>
-      Context.get(await perform(nodes[host].build(Layer.effect(Result, effect))), Result) as A,
+    on: async <A>(host: Host, { effect }: Code<A>) => {
+      const { close, layer } = closable(Layer.effect(Result, effect))
+      closings.getOrInsert(host, []).unshift(close)
+      return Context.get(await perform(nodes[host].build(layer)), Result) as A
+    },
     advance: (seconds) => perform(TestClock.adjust(seconds * 1_000)),
     sleep: (seconds) => perform(Effect.sleep(seconds * 1_000)),
-    stop: async (host) => Math.round(Duration.toSeconds((await perform(Effect.timed(nodes[host].stop)))[0])),
+    stop: async (host) => Math.round(Duration.toSeconds((await perform(Effect.timed(stop(host))))[0])),
     kill: (host) => perform(nodes[host].kill),
     freeze: (host) => perform(network.pause(host)),
     resume: (host) => perform(network.resume(host)),

@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Channel } from "@gc/core"
+import { closable } from "@gc/harness/closable"
 import { TestNodes } from "@gc/testkit"
 import { Effect, Layer, Logger, Schema, Stream } from "effect"
 import { TestClock } from "effect/testing"
@@ -34,16 +35,17 @@ describe.for(Object.entries(apps))("an app with %s that stops while a peer keeps
       if (logLevel === "Warn" && !String(message).includes("test clock")) warnings.push(message)
     })
     return Effect.gen(function* () {
-      const { nodes } = yield* TestNodes.make(["app", "peer"])
-      yield* nodes.app.build(
+      const { nodes, run } = yield* TestNodes.make(["app", "peer"])
+      const { close, layer } = closable(
         app(
           Effect.addFinalizer(() => Effect.sleep(closesIn)),
           handle
         )
       )
+      yield* nodes.app.build(layer)
       yield* nodes.peer.build(WriterLive)
       yield* TestClock.adjust(1_100)
-      if (hasSignal) nodes.app.cluster.unstableInternals().shutdown.begin()
+      if (!hasSignal) yield* run(close)
       yield* nodes.app.stop
       return warnings
     }).pipe(Effect.provide(Logger.layer([logger])))
