@@ -406,6 +406,28 @@ describe("closeOnShutdown", () => {
     expect([order, a.warnings]).toEqual([["saved", "leaving"], []])
   })
 
+  /** Stops a server with one WebSocket, and returns whether a listener that began at its closing has had `millis` before the node left. */
+  const hasListenerFinished = async (drainDelay: number, millis: number): Promise<boolean> => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay, closeTimeout: "1 hour" })
+    let isFinished = false
+    new WebSocketServer({ server }).on("connection", (socket) =>
+      socket.on("close", () => void sleep(millis, undefined, { ref: false }).then(() => (isFinished = true)))
+    )
+    await once(new WebSocket(`ws://127.0.0.1:${await listen(server)}`), "open")
+    await a.leave()
+    return isFinished
+  }
+
+  it("gives the listeners of a WebSocket as long as drainDelay, but between one and three seconds", async () => {
+    const finished = await Promise.all([
+      hasListenerFinished(0, 2_700),
+      hasListenerFinished(3_000, 2_700),
+      hasListenerFinished(5_000, 4_800)
+    ])
+    expect(finished).toEqual([false, true, false])
+  })
+
   it("warns when it closes a WebSocket whose command has outlasted closeTimeout", async () => {
     const a = await joinTest(settings("a"))
     const devices = await a.registry("devices")
