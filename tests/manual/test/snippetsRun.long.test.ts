@@ -19,13 +19,17 @@ const parts = snippets.filter(
 /** Whether a part starts something when it is loaded. The others only define things, so one process can load them all. */
 const acts = ({ code }: Snippet): boolean => /^(?:await |for await |[\w.]+\(|(?:export )?const .* = await )/m.test(code)
 
+/** Ends a part that acts, once it has run for a moment. A time limit from outside could end it before it has even loaded. */
+const ending = "\nsetTimeout(() => process.exit(), 3_000)\n"
+
 /** A file that imports the parts that only define things. */
 const definitions = "definitions.ts"
 
-const run = (name: string, home: string, seconds: number) =>
+const run = (name: string, home: string) =>
   new Promise<{ readonly code: number | null; readonly output: string }>((resolve) => {
-    const env = { PATH: process.env["PATH"], HOME: home, NODE_COMPILE_CACHE: join(home, "cache") }
-    const [unshare, ...command] = [...machine, "timeout", "-s", "TERM", "-k", "3", `${seconds}`, process.execPath]
+    const { NODE_COMPILE_CACHE, PATH } = process.env
+    const env = { PATH, HOME: home, NODE_COMPILE_CACHE }
+    const [unshare, ...command] = [...machine, "timeout", "-s", "TERM", "-k", "3", "120", process.execPath]
     const child = spawn(unshare, [...command, join(folder, name)], {
       env,
       cwd: home,
@@ -37,9 +41,6 @@ const run = (name: string, home: string, seconds: number) =>
     child.once("close", (code) => resolve({ code, output }))
   })
 
-/** The exit code of `timeout` after it has ended a program. */
-const timedOut = 124
-
 describe("the code snippets in the documents", { concurrent: true }, () => {
   requireMachines()
 
@@ -48,13 +49,14 @@ describe("the code snippets in the documents", { concurrent: true }, () => {
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder)
     home = mkdtempSync(join(tmpdir(), "gc-snippets-"))
-    for (const { code, document, name } of parts) {
+    for (const snippet of parts) {
+      const { code, document, name } = snippet
       // A part can import the files that its page says to save.
       const linked = code.replaceAll(/ from "\.\/([\w-]+\.ts)"/g, (whole, file: string) => {
         const saved = parts.find((part) => part.document === document && part.before.endsWith(` as \`${file}\`:\n\n`))
         return saved === undefined ? whole : ` from "./${saved.name}"`
       })
-      writeFileSync(join(folder, name), linked)
+      writeFileSync(join(folder, name), acts(snippet) ? linked + ending : linked)
     }
     const imports = parts.filter((part) => !acts(part)).map(({ name }) => `import "./${name}"\n`)
     writeFileSync(join(folder, definitions), `${imports.join("")}console.log("all are loaded")`)
@@ -65,13 +67,13 @@ describe("the code snippets in the documents", { concurrent: true }, () => {
   })
 
   it.each(parts.filter(acts).map(({ name }) => name))("%s runs without errors", async (name) => {
-    const { code, output } = await run(name, home, 3)
-    assert.include([0, timedOut], code, output)
+    const { code, output } = await run(name, home)
+    assert.strictEqual(code, 0, output)
     assert.notMatch(output, /\bERROR\b|Uncaught|UnhandledPromise/, output)
   })
 
   it("load without errors or output if they only contain definitions", async () => {
-    const { code, output } = await run(definitions, home, 60)
+    const { code, output } = await run(definitions, home)
     assert.deepStrictEqual({ code, output }, { code: 0, output: "all are loaded\n" })
   })
 })
