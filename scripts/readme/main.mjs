@@ -6,10 +6,11 @@
  *
  * With `--wine`, that node.exe runs them under Wine. They then have a network namespace of their own, which needs root.
  */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { parseArgs } from "node:util"
+import { firstCodeIn, read } from "../../tests/harness/src/markdown.ts"
 import { root, say } from "../shared/bootstrap.mjs"
 import { run } from "../shared/spawn.mjs"
 
@@ -22,8 +23,7 @@ const tarballs = readdirSync(positionals[0])
   .filter((name) => name.endsWith(".tgz"))
   .map((name) => resolve(positionals[0], name))
 
-const read = (file) => readFileSync(join(root, file), "utf8")
-const firstBlock = (language) => new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, "ms").exec(read("README.md"))[1]
+const firstBlock = (language) => firstCodeIn(read("README.md"), language)
 
 /** Prepares a prefix, runs the chat with loopback alone, and stops the server of that prefix. */
 const underWine = `

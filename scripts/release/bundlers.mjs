@@ -1,15 +1,14 @@
 /** Bundles an app that uses @gc/node with the settings from the manual, and runs it in an empty folder. */
-import { mkdirSync, readFileSync } from "node:fs"
+import { mkdirSync } from "node:fs"
 import { createRequire } from "node:module"
 import { basename, dirname, join } from "node:path"
 import { promisify } from "node:util"
-import { root } from "../shared/bootstrap.mjs"
+import { firstCodeIn, read, sectionIn } from "../../tests/harness/src/markdown.ts"
 import { run } from "./bounded.mjs"
 
 /** The settings of the bundlers in the guide, as its readers copy them. */
 const settings = async () => {
-  const guide = readFileSync(join(root, "docs", "guides", "frameworks.md"), "utf8")
-  const [, code] = /^## Bundlers\n[^]*?```js\n([^]*?)```/m.exec(guide)
+  const code = firstCodeIn(sectionIn(read("docs/guides/frameworks.md"), "## Bundlers"), "js")
   return import(`data:text/javascript,${encodeURIComponent(`${code}\nexport { esbuild, webpack }`)}`)
 }
 

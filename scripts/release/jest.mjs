@@ -1,7 +1,7 @@
 /** Runs the examples from the testing guide in Jest, whose modules get their own copies of globals such as `Error`. */
-import { readFileSync, writeFileSync } from "node:fs"
+import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../shared/bootstrap.mjs"
+import { codeOf } from "../../tests/harness/src/markdown.ts"
 import { run } from "./bounded.mjs"
 
 /** Makes the changes that the guide asks of a job in Jest, which can't fake `node:timers/promises`. */
@@ -12,8 +12,7 @@ const withGlobalTimer = (code) =>
 
 /** Runs them in a CommonJS project that has @gc/node installed. */
 export const runGuideInJest = async ({ env, project, tools }) => {
-  const guide = readFileSync(join(root, "docs", "guides", "testing.md"), "utf8")
-  const blocks = Array.from(guide.matchAll(/^```js\n([^]*?)```/gm), ([, code]) => code)
+  const blocks = codeOf("docs/guides/testing.md", "js")
   const tests = blocks.filter((code) => /^test\(/m.test(code) && !code.includes('"node:test"'))
   for (const [index, code] of tests.entries()) {
     const required = withGlobalTimer(code)

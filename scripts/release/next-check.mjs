@@ -3,26 +3,22 @@
  * packed @gc/node and the files that the manual shows. That takes too long for each push, so the nightly workflow runs it.
  */
 import assert from "node:assert/strict"
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { after, afterEach, before, beforeEach, describe, it } from "node:test"
 import { setTimeout } from "node:timers/promises"
+import { fileIn, firstCodeIn, read as readPage } from "../../tests/harness/src/markdown.ts"
 import { Child, patience } from "../../tests/harness/src/Child.ts"
 import { installWithNext } from "../../tests/harness/src/packed.ts"
 import { freePort } from "../../tests/harness/src/ports.ts"
-import { root } from "../shared/bootstrap.mjs"
 import { readManifest } from "../shared/sources.mjs"
 import { run } from "../shared/spawn.mjs"
 
-const recipe = readFileSync(join(root, "docs/recipes/nextjs.md"), "utf8")
-const frameworks = readFileSync(join(root, "docs/guides/frameworks.md"), "utf8")
+const recipe = readPage("docs/recipes/nextjs.md")
+const frameworks = readPage("docs/guides/frameworks.md")
 const [, version] = /App Router of Next\.js (\d+\.\d+\.\d+)/.exec(recipe)
 assert.equal(version, readManifest("scripts/tools/nextjs").devDependencies.next, "the recipe names another Next.js")
-
-/** The example that follows the name of a file in a page. */
-const shownIn = (page, file) =>
-  new RegExp(`\`${file}\`[^\`]*(?:\`app\` folder)?:\n\n\`\`\`js\n(.*?)\`\`\``, "s").exec(page)[1]
 
 const place = mkdtempSync(join(tmpdir(), "gc-next-"))
 const project = join(place, "project")
@@ -45,9 +41,9 @@ const styles = [
 ]
 
 const filesOf = ({ cacheComponents, query }) => ({
-  "instrumentation.js": shownIn(frameworks, "instrumentation.js"),
-  "cache-handler.mjs": shownIn(recipe, "cache-handler.mjs"),
-  "recipe.config.mjs": shownIn(recipe, "next.config.mjs"),
+  "instrumentation.js": firstCodeIn(frameworks, "js", "function register("),
+  "cache-handler.mjs": fileIn(recipe, "cache-handler.mjs"),
+  "recipe.config.mjs": fileIn(recipe, "next.config.mjs"),
   // Without `agentUpgrade: false`, the build would look for security advisories on the internet.
   "next.config.mjs": `
     import recipe from "./recipe.config.mjs"

@@ -2,13 +2,13 @@ import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
 import * as EffectCluster from "@gc/effect-cluster"
 import { logTo } from "@gc/harness/logs"
+import { quotationsIn, root } from "@gc/harness/markdown"
 import { TestNodes } from "@gc/testkit"
 import { Effect, Layer } from "effect"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { Auction, AuctionLive } from "../src/auctions/auction.ts"
 import { ReportLive } from "../src/auctions/report.ts"
-import { root } from "@gc/harness/markdown"
 
 const DatabaseLive = SqliteClient.layer({ filename: ":memory:" })
 /** Fewer shards need fewer statements. */
@@ -47,8 +47,8 @@ describe("the auction house", () => {
   it("has the same code as the excerpts in its README", () => {
     const bare = (path: string) => readFileSync(join(root, path), "utf8").replaceAll(/^ +/gm, "")
     const readme = bare("apps/examples/src/auctions/README.md")
-    const excerpts = [...readme.matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
+    const excerpts = quotationsIn(readme)
     assert.isAtLeast(excerpts.length, 3)
-    for (const [, file = "", code = ""] of excerpts) assert.include(bare(file), code, file)
+    for (const { code, file } of excerpts) assert.include(bare(file), code, file)
   })
 })

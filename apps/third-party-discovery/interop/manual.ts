@@ -1,6 +1,7 @@
 /** Takes the steps from the tarballs to an image out of the manual, and follows them. */
-import { cpSync, readFileSync } from "node:fs"
+import { cpSync } from "node:fs"
 import { join, matchesGlob, relative } from "node:path"
+import { blocksIn, read, sectionIn } from "../../../tests/harness/src/markdown.ts"
 import { readDockerfile } from "../../k8s/test/support/dockerfile.ts"
 import { run } from "./commands.ts"
 
@@ -9,15 +10,12 @@ type Manager = "npm" | "pnpm"
 
 /** Returns a section of a page, without the parts for the other API. */
 export const sectionOf = (page: string, heading: string, api: Api = "Effect") => {
-  const text = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8")
-  const section = text.split(/^## /m).find((each) => each.startsWith(`${heading}\n`))
-  if (section === undefined) throw new Error(`docs/${page} has no section "${heading}"`)
+  const section = sectionIn(read(`docs/${page}`), `## ${heading}`)
   return section.replaceAll(new RegExp(`<summary>With (?!${api}).*?</details>`, "gs"), "")
 }
 
 /** Returns the code of each block in a section. */
-export const blocksOf = (section: string) =>
-  Array.from(section.matchAll(/^```\w+\n(.*?)^```$/gms), ([, code = ""]) => code)
+export const blocksOf = (section: string) => blocksIn(section).map(({ code }) => code)
 
 /** Runs commands of the manual in a project. The `tarballs` folder stands for `~/gc-packages`. */
 export const follow = (project: string, tarballs: string, commands: string, manager: Manager = "npm") => {

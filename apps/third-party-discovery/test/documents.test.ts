@@ -1,21 +1,12 @@
-import { readFileSync } from "node:fs"
-import { fileURLToPath } from "node:url"
 import { assert, describe, it } from "vitest"
-
-const read = (path: string) => readFileSync(fileURLToPath(new URL(`../../../${path}`, import.meta.url)), "utf8")
+import { quotationsIn, read } from "../../../tests/harness/src/markdown.ts"
 
 const bare = (code: string) => code.replaceAll(/\s+/g, "")
 
 const pages = ["guides/write-a-discovery", "guides/publish-a-discovery"]
 
 /** The quotations in those pages, with their files. */
-const excerpts = Array.from(
-  pages
-    .map((page) => read(`docs/${page}.md`))
-    .join("\n")
-    .matchAll(/^```ts (\S+)\n(.*?)^```$/gms),
-  ([, file = "", code = ""]) => ({ file, code })
-)
+const excerpts = pages.flatMap((page) => quotationsIn(read(`docs/${page}.md`)))
 
 describe("the guide to discovery packages", () => {
   it("quotes code from the packages", () => {

@@ -1,3 +1,4 @@
+import { codeIn } from "@gc/harness/markdown"
 import { readFileSync } from "node:fs"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
 import { Place } from "./support/program.ts"
@@ -10,7 +11,7 @@ afterEach(() => place.close())
 
 describe("the README", () => {
   const text = readFileSync(new URL("../README.md", import.meta.url), "utf8")
-  const samples = [...text.matchAll(/```json\n(.*?)```/gs)].map(([, sample]) => String(sample))
+  const samples = codeIn(text, "json")
 
   it("has configurations that start", async () => {
     assert.isNotEmpty(samples)

@@ -1,3 +1,4 @@
+import { firstCodeIn, sectionIn } from "@gc/harness/markdown"
 import { randomBytes } from "node:crypto"
 import { createReadStream, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -16,7 +17,7 @@ it("the guide's recipe for files delivers every byte of a file of several chunks
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const content = randomBytes(200_000)
   writeFileSync(join(folder, "report.pdf"), content)
-  const [, block = ""] = /### Stream a file.*?```js\n(.*?)```/s.exec(guide) ?? []
+  const block = firstCodeIn(sectionIn(guide, "### Stream a file"), "js")
   const body = block.replaceAll(/^import .*|^export /gm, "")
   const scope = {
     cluster: (await simulate(["a"])).nodes.a,

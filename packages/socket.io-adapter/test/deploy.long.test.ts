@@ -1,3 +1,4 @@
+import { firstCodeIn, sectionIn } from "@gc/harness/markdown"
 import { readFileSync } from "node:fs"
 import { assert, describe, it } from "vitest"
 import { type Client, connect, Server } from "./support/servers.ts"
@@ -53,8 +54,7 @@ describe("three processes with Express and socket.io", () => {
   })
 
   it("shut down with the same code that the guide to WebSockets shows", () => {
-    const [, listener = assert.fail("no program")] =
-      /^## Shut down gracefully$.*?^```js\n(.*?)^```$/ms.exec(read("../../../docs/guides/websockets.md")) ?? []
+    const listener = firstCodeIn(sectionIn(read("../../../docs/guides/websockets.md"), "## Shut down gracefully"), "js")
     assert.include(read("support/express.mjs"), listener)
   })
 })

@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
+import { firstCodeIn } from "@gc/harness/markdown"
 import { folder, start } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
@@ -16,7 +17,7 @@ export const readme = (
   describe("the program in the README", () => {
     it.live("finds another one through the server in the environment", () =>
       Effect.gen(function* () {
-        const [, code = ""] = /^```ts\n(.*?)^```$/ms.exec(readFileSync(at, "utf8")) ?? []
+        const code = firstCodeIn(readFileSync(at, "utf8"), "ts")
         // Imports are resolved from within the package.
         const inPackage = fileURLToPath(new URL(".documented", at))
         mkdirSync(inPackage, { recursive: true })

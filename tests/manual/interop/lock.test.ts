@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
+import { firstCodeIn, root } from "@gc/harness/markdown"
 import { type Database, postgres } from "@gc/harness/postgres"
 import { start, type Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
@@ -8,7 +9,6 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { startProject } from "../test/support/project.ts"
 import { extensions, found, kill, recipe } from "@gc/examples/test/support/recipes.ts"
-import { root } from "@gc/harness/markdown"
 import { edited } from "../test/support/workflowsGuide.ts"
 import { blockedProcess, holdLocks } from "@gc/examples/interop/support/databaseFaults.ts"
 
@@ -34,13 +34,13 @@ const prepareBilling = Effect.gen(function* () {
   for (const [create] of page.matchAll(/CREATE TABLE [^`;]*/g)) yield* query(create)
   yield* query(/^INSERT INTO billing_runs .*/m.exec(page)?.[0] ?? assert.fail("the page has no starting time"))
   yield* query("INSERT INTO customers SELECT generate_series(1, 3)")
-  const block = /^```js\n([^`]*billing_runs.*?)^```$/ms.exec(page)?.[1] ?? ""
+  const block = firstCodeIn(page, "js", "billing_runs")
   // A node without a configuration is alone, like each side of a partition.
   const program = `import { join } from "@gc/node"
     const cluster = await join(undefined, { environment: false })
     setInterval(() => {}, 1_000)
     ${faster(block).replace("const db =", "console.log(`start ${due.getTime()}`); const db =")}`
-  const layer = /^```ts\n([^`]*BillingLive.*?)^```$/ms.exec(page)?.[1] ?? ""
+  const layer = firstCodeIn(page, "ts", "BillingLive")
   const effectProgram = `import * as PgClient from "@effect/sql-pg/PgClient"
     import { Cluster, Program } from "@gc/core"
     import * as Static from "@gc/discovery-static"
@@ -188,7 +188,7 @@ describe("a lock in PostgreSQL", { concurrent: true }, () => {
   it.live("lets exactly one of ten concurrent claims for a scheduled run succeed", () =>
     Effect.gen(function* () {
       const { query } = yield* postgres()
-      const [create = "", claim = ""] = /^```sql\n(CREATE TABLE runs.*?)^```$/ms.exec(page)?.[1]?.split("\n") ?? []
+      const [create = "", claim = ""] = firstCodeIn(page, "sql", "CREATE TABLE runs").split("\n")
       yield* query(create)
       const claims = Array.from({ length: 10 }, () => query(claim))
       assert.lengthOf((yield* Effect.all(claims, { concurrency: "unbounded" })).flat(), 1)

@@ -1,15 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node, type Outcome } from "@gc/harness/Child"
+import { fileIn, read } from "@gc/harness/markdown"
 import { sized } from "@gc/harness/size"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, beforeAll } from "vitest"
 import { asFirst, firstOf, machine, requireMachines } from "@gc/harness/offline"
 import { type Documented, examples, shown } from "./support/programs.ts"
-import { root } from "@gc/harness/markdown"
 
 /** A folder next to src, where imports find the packages. */
 const place = fileURLToPath(new URL("../.programs", import.meta.url))
@@ -18,8 +18,7 @@ const pathOf = (program: Documented) =>
   examples.includes(program) ? join(place, "../src", program.file) : join(place, program.name, program.file)
 
 /** The configuration file of the manual. */
-const [, configuration = ""] =
-  /`gc\.json`.*?^```json\n(.*?)^```$/ms.exec(readFileSync(join(root, "docs/deploy/several-machines.md"), "utf8")) ?? []
+const configuration = fileIn(read("docs/deploy/several-machines.md"), "gc.json")
 
 /** A home directory with the configuration and a cookie file. */
 const makeHome = Effect.fnUntraced(function* (mode = 0o600) {

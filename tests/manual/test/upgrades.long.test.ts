@@ -1,12 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
+import { firstCodeIn, root } from "@gc/harness/markdown"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { machine, requireMachines } from "@gc/harness/offline"
-import { root } from "@gc/harness/markdown"
 
 const page = readFileSync(join(root, "docs/deploy/schema-changes.md"), "utf8")
 const [, currency = ""] = /`(currency: Schema\..*?)`/.exec(page) ?? []
@@ -54,7 +54,7 @@ describe("old and new nodes", () => {
   it.live("skip messages that do not match their schema, and log that", () =>
     Effect.gen(function* () {
       const both = yield* together({ old: orders, new: orders.replaceAll("cents", "amount") })
-      const [, said = "?"] = /^```text\n(skipped a message .*)$/m.exec(page) ?? []
+      const said = /^skipped a message .*/.exec(firstCodeIn(page, "text", "skipped a message "))?.[0] ?? "?"
       for (const name of ["old", "new"]) {
         yield* both.until(`${name} logs it`, ({ lines }) =>
           lines.some((line) => line.startsWith(`${name}> `) && line.includes(said))

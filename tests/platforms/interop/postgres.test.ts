@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
+import { firstCodeIn } from "@gc/harness/markdown"
 import { postgres, type Server } from "@gc/harness/postgres"
 import { folder, start, type Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
@@ -12,7 +13,7 @@ import { cookie, copyFiles, untilAllMeet, membersOf } from "./support/nodes.ts"
 /** Returns the program in the README of the package, changed so that it finds nodes only through the table. */
 const program = (): string => {
   const readme = readFileSync(new URL("../../../packages/discovery-postgres/README.md", import.meta.url), "utf8")
-  const [, code = ""] = /^```ts\n(.*?)^```$/ms.exec(readme) ?? []
+  const code = firstCodeIn(readme, "ts")
   assert.include(code, '{ cluster: "orders" }')
   return code.replace('{ cluster: "orders" }', '{ cluster: "orders", peerExchange: false }')
 }

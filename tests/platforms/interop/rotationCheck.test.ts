@@ -1,6 +1,7 @@
 /** Runs the check of "Rotate the cookie" on clusters in which a node has missed the last restart. */
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
+import { firstCodeIn } from "@gc/harness/markdown"
 import { inside, ip, makeNamespace } from "@gc/harness/namespaces"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
@@ -12,7 +13,7 @@ const page = readFileSync(new URL("../../../docs/deploy/security.md", import.met
   .replaceAll("OLD", `hex:${"1a".repeat(32)}`)
   .replaceAll("NEW", `hex:${"2b".repeat(32)}`)
 const [, secondList = "", lastList = ""] = page.match(/(?<=^\d\. `)\[.*?\]/gm) ?? []
-const check = page.match(/(?<=^```sh\n).*?(?=^```$)/gms)?.find((block) => block.includes("gcluster members")) ?? ""
+const check = firstCodeIn(page, "sh", "gcluster members")
 
 type Variables = Readonly<Record<string, string>>
 

@@ -1,3 +1,4 @@
+import { codeOf } from "@gc/harness/markdown"
 import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -5,7 +6,7 @@ import { join } from "node:path"
 import { expect, it, onTestFinished } from "vitest"
 
 const root = join(import.meta.dirname, "../../..")
-const blocks = readFileSync(join(root, "README.md"), "utf8").match(/(?<=^```sh\n).*?(?=^```$)/gms) ?? []
+const blocks = codeOf("README.md", "sh")
 
 /** Pastes the blocks into a shell, and returns the calls of npm, npx and node, which only record their arguments. */
 const paste = (...shell: ReadonlyArray<string>): ReadonlyArray<string> => {

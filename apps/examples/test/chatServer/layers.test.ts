@@ -1,6 +1,7 @@
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
+import { quotationsIn, root } from "@gc/harness/markdown"
 import type { Cluster } from "@gc/node"
 import { make } from "@gc/node/effect"
 import { TestNodes } from "@gc/testkit"
@@ -17,7 +18,6 @@ import { priceOf, SayLive, Shop } from "../../src/chat-server/procedures.ts"
 import { Feed, Online, Rooms } from "../../src/chat-server/services.ts"
 import { setTitle, Titles } from "../../src/chat-server/titles.ts"
 import { WorkLive } from "../../src/chat-server/work.ts"
-import { root } from "@gc/harness/markdown"
 
 const DatabaseLive = SqliteClient.layer({ filename: ":memory:" })
 const ServicesLive = Layer.mergeAll(Rooms.layer, Feed.layer, Online.layer)
@@ -149,8 +149,8 @@ describe("the chat server", () => {
   it("is quoted by the manual as it is", () => {
     const read = (path: string) => readFileSync(join(root, path), "utf8").replaceAll("../../src/chat-server/", "./")
     const pages = ["guides/effect-app", "guides/cache", "deploy/observability"].map((page) => read(`docs/${page}.md`))
-    const blocks = [...pages.join("\n").matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
+    const blocks = pages.flatMap(quotationsIn)
     assert.isAbove(blocks.length, 5)
-    for (const [, file = "", code = ""] of blocks) assert.include(read(file), code, file)
+    for (const { code, file } of blocks) assert.include(read(file), code, file)
   })
 })

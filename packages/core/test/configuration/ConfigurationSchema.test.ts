@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Configuration from "@gc/core/Configuration"
+import { firstCodeIn } from "@gc/harness/markdown"
 import { Ajv } from "ajv"
 import { readFileSync } from "node:fs"
 import { readJsonc } from "../../src/configuration/internal/jsonc.ts"
@@ -123,7 +124,7 @@ describe("the reference of the configuration file", () => {
   })
 
   it("covers the sample in docs/reference/configuration.md", () => {
-    const [, sample = ""] = /^```jsonc\n(.*?)^```$/ms.exec(document) ?? []
+    const sample = firstCodeIn(document, "jsonc")
     const read = readJsonc(sample)
     assert(read._tag === "Value")
     validate(JSON.parse(JSON.stringify(read.value)))

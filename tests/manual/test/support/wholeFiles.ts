@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { documents, root } from "@gc/harness/markdown"
+import { blocksIn, documents, read } from "@gc/harness/markdown"
 
 /** Returns the name under which the paragraph before a block tells the reader to save it. */
 const savedAs = (before: string): string | undefined => {
@@ -19,14 +18,11 @@ const savedAs = (before: string): string | undefined => {
  * Every other block is an excerpt.
  */
 export const wholeFiles: ReadonlyArray<{ readonly name: string; readonly code: string }> = documents.flatMap(
-  (document) => {
-    const text = readFileSync(join(root, document), "utf8")
-    const blocks = Array.from(text.matchAll(/^ *```((?:ts|typescript|js)\b[^\n]*)\n(.*?)^ *```$/gms))
-    return blocks.flatMap(({ 1: fence = "", 2: code = "", index }) => {
-      const before = text.slice(0, index)
-      const isModule = fence === "ts" || (!fence.startsWith("js") && /^ *import /m.test(code))
+  (document) =>
+    blocksIn(read(document)).flatMap(({ before, code, language, quotes }) => {
+      if (!["ts", "typescript", "js"].includes(language)) return []
+      const isModule = (language === "ts" && quotes === undefined) || (language !== "js" && /^ *import /m.test(code))
       const file = savedAs(before) ?? (isModule ? `line-${before.split("\n").length}.ts` : undefined)
       return file === undefined ? [] : [{ name: join(document, file), code }]
     })
-  }
 )

@@ -1,16 +1,14 @@
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
 import { assert } from "vitest"
 import { importInProject } from "./project.ts"
-import { codeOf, root } from "@gc/harness/markdown"
+import { firstCodeIn, read } from "@gc/harness/markdown"
 
 const reference = "docs/reference/entities.md"
 
 /** The first block of a page about workflows that contains this text. */
 export const blockWith = (text: string, page = "docs/guides/workflows.md"): string =>
-  codeOf(page, "ts").find((code) => code.includes(text)) ?? assert.fail(`${page} has no block with ${text}`)
+  firstCodeIn(read(page), "ts", text)
 
 /** A text, and what replaces it. */
 export type Edit = readonly [from: string, to: string]
@@ -28,7 +26,7 @@ export const helpers = { "retried.ts": edited(blockWith("const retried"), [["5 s
 /** Creates the table of the strict deadline in a database, and returns the manual's `decide` for May. */
 export const makeDecide = Effect.fnUntraced(function* <E>(DatabaseLive: Layer.Layer<SqlClient.SqlClient, E>) {
   const database = yield* Layer.build(DatabaseLive)
-  const [, table] = /a table `(decisions .*?)`/.exec(readFileSync(join(root, reference), "utf8")) ?? []
+  const [, table] = /a table `(decisions .*?)`/.exec(read(reference)) ?? []
   yield* Effect.provide(
     SqlClient.SqlClient.use((sql) => sql.unsafe(`CREATE TABLE ${table}`)),
     database

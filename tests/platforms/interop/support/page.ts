@@ -1,3 +1,4 @@
+import { fileIn, firstCodeIn, sectionIn } from "@gc/harness/markdown"
 import { existsSync, globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -13,15 +14,11 @@ const pages = globSync(["several-machines.md", "platforms/*.md"], { cwd: docs })
  */
 export const fileOf = (name: string): string => {
   const file = join(docs, "platforms", name)
-  if (existsSync(file)) return readFileSync(file, "utf8")
-  const [, code] = pages.split(`${name}\`:\n\n`, 2)[1]?.match(/^```\w+\n(.*?\n)```\n/s) ?? []
-  if (code === undefined) throw new Error(`the pages have no file ${name}`)
-  return code
+  return existsSync(file) ? readFileSync(file, "utf8") : fileIn(pages, name)
 }
 
 /** Returns the environment variables in the first shell block of a platform's section. */
 export const variablesOf = (platform: string): Readonly<Record<string, string>> => {
-  const [, block] = /^```sh\n(.*?)^```$/ms.exec(pages.split(`\n## ${platform}\n`)[1] ?? "") ?? []
-  if (block === undefined) throw new Error(`the pages have no environment variables for ${platform}`)
+  const block = firstCodeIn(sectionIn(pages, `## ${platform}`), "sh")
   return Object.fromEntries(Array.from(block.matchAll(/^(\w+)=(.*)$/gm), ([, key = "", value = ""]) => [key, value]))
 }
