@@ -18,8 +18,6 @@ import {
 } from "../src/roles/sink.ts"
 
 const protocol = "/gc-bench/1.0.0"
-/** The protocol for lists. The client sends size, count and the number to send together in a new stream, and receives the elements. */
-const lists = "/gc-bench/lists/1.0.0"
 
 const nodeOf = (listen: ReadonlyArray<string>) =>
   createLibp2p({
@@ -33,20 +31,9 @@ type Messages = ReturnType<typeof lpStream>
 
 const serve = async (sink: Sink, messages: Messages): Promise<void> => {
   while (true) {
-    if (sink.mode === "unread") await sink.untilRead()
     const message = await messages.read()
     if (sink.mode === "echo") await messages.write(message)
     else sink.count(message.byteLength)
-  }
-}
-
-const serveList = async (messages: Messages): Promise<void> => {
-  const request = (await messages.read()).subarray()
-  const pool = messagesOf(numberOf(request))
-  const together = numberOf(request, 8)
-  for (let left = numberOf(request, 4); left > 0; left -= together) {
-    const length = Math.min(left, together)
-    await messages.writeV(Array.from({ length }, (_, index) => pool[index & 15] as Uint8Array))
   }
 }
 
@@ -56,9 +43,6 @@ const listen = async (sink: Sink): Promise<string> => {
   const node = await nodeOf(["/ip4/127.0.0.1/tcp/0"])
   await node.handle(protocol, (stream) => {
     serve(sink, lpStream(stream)).catch(onError)
-  })
-  await node.handle(lists, (stream) => {
-    serveList(lpStream(stream)).then(() => stream.close(), onError)
   })
   return String(node.getMultiaddrs()[0])
 }
@@ -83,32 +67,17 @@ const connect = async (address: string): Promise<(variant: string) => Client> =>
     return messages.write(numbered(size, id)).then(() => reply)
   }
   const client: Client = {
-    flood: async (size, count, sent) => {
+    flood: async (size, count) => {
       const pool = messagesOf(size)
       const max = batchOf(size)
       for (let index = 0; index < count;) {
         const batch: Array<Uint8Array> = []
         for (const end = Math.min(count, index + max); index < end; index++) batch.push(pool[index & 15] as Uint8Array)
         await messages.writeV(batch)
-        sent(index)
       }
     },
     ping: (size, count) => timeCalls(count, () => send(size)),
-    request: (size, count, concurrency) => callConcurrently(count, concurrency, () => send(size)),
-    stream: async (size, count, together) => {
-      const stream = await node.dialProtocol(multiaddr(address), lists)
-      const elements = lpStream(stream)
-      const request = new Uint8Array(12)
-      request.set(numbered(4, size))
-      request.set(numbered(4, count), 4)
-      request.set(numbered(4, together), 8)
-      await elements.write(request)
-      for (let index = 0; index < count; index++) {
-        const { byteLength } = await elements.read()
-        if (byteLength !== size) throw new Error(`received an element of ${byteLength} bytes instead of ${size}`)
-      }
-      await stream.close()
-    }
+    request: (size, count, concurrency) => callConcurrently(count, concurrency, () => send(size))
   }
   return () => client
 }

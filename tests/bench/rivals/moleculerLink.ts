@@ -1,16 +1,6 @@
 /** Moleculer's TCP transporter: events one way, and actions for replies. Its packets are JSON, so messages are strings. */
 import { ServiceBroker } from "moleculer"
-import { Readable } from "node:stream"
-import {
-  arraysOf,
-  callConcurrently,
-  type Client,
-  type Listing,
-  type Pair,
-  readArrays,
-  type Sink,
-  timeCalls
-} from "../src/roles/sink.ts"
+import { callConcurrently, type Client, type Pair, type Sink, timeCalls } from "../src/roles/sink.ts"
 
 const brokerOf = (nodeID: string, port: number, urls: ReadonlyArray<string>) =>
   new ServiceBroker({
@@ -44,13 +34,10 @@ const listen = async (sink: Sink): Promise<string> => {
   broker.createService({
     name: "bench",
     actions: {
-      echo: (ctx: { readonly params: { readonly text: string } }) => ctx.params.text,
-      list: ({ params: { count, size, together } }: { readonly params: Listing }) =>
-        Readable.from(arraysOf(size, count, together))
+      echo: (ctx: { readonly params: { readonly text: string } }) => ctx.params.text
     },
     events: {
-      "bench.note": (ctx: { readonly params: { readonly text: string } }) =>
-        sink.mode === "unread" ? sink.untilRead() : sink.count(ctx.params.text.length)
+      "bench.note": (ctx: { readonly params: { readonly text: string } }) => sink.count(ctx.params.text.length)
     }
   })
   await broker.start()
@@ -64,7 +51,7 @@ const connect = async (address: string): Promise<(variant: string) => Client> =>
   await broker.waitForServices("bench", 60_000, 100)
   const call = (text: string) => () => broker.call("bench.echo", { text })
   const client: Client = {
-    flood: async (size, count, sent) => {
+    flood: async (size, count) => {
       const text = "x".repeat(size)
       for (let index = 0; index < count;) {
         const writes: Array<Promise<unknown>> = []
@@ -73,13 +60,10 @@ const connect = async (address: string): Promise<(variant: string) => Client> =>
           writes.push(broker.emit("bench.note", { text }))
         }
         await Promise.all(writes)
-        sent(index)
       }
     },
     ping: (size, count) => timeCalls(count, call("x".repeat(size))),
-    request: (size, count, concurrency) => callConcurrently(count, concurrency, call("x".repeat(size))),
-    stream: async (size, count, together) =>
-      readArrays(await broker.call("bench.list", { size, count, together }), size * count)
+    request: (size, count, concurrency) => callConcurrently(count, concurrency, call("x".repeat(size)))
   }
   return () => client
 }

@@ -1,7 +1,6 @@
 /** The command line of the program. */
 import { resolve } from "node:path"
 import { chosen, commandLine, WrongOption, integer } from "@gc/harness/commandLine"
-import { subjects as builds } from "./calls/costs.ts"
 import { subjects as callers } from "./calls/subjects.ts"
 import { subjects as clusters } from "./cluster/subjects.ts"
 import { subjects as idlers } from "./idleNodes.ts"
@@ -40,8 +39,8 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
                     only if --contestants names them
   --contestants C   measure only these contestants
   --operations TEXT measure only the rows of operations whose names contain TEXT; repeat it for several texts
-  --nodes N         the numbers of nodes for fan-out, all-publish, rare-topics, questions, formation, growth, large,
-                    large-one and socket.io-many, from 2 to 300
+  --nodes N         the numbers of nodes for fan-out, all-publish, rare-topics, questions, large and large-one,
+                    from 2 to 300
   --rates R         the messages per second for fan-out, all-publish and rare-topics, up to 20000, or "max"
   --no-build        measure the last build of this checkout, without building it again
   --sizes BYTES     the sizes of messages for links, which then measures one way only
@@ -52,25 +51,19 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
 sections:
 ${sections.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
-contestants of links and memory:
+contestants of links:
 ${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
-contestants of calls and streams:
+contestants of calls:
   ${callers.map(({ name }) => name).join(", ")}
-
-contestants of entities, schemas and changed-schemas:
-  ${builds.map(({ name }) => name).join(", ")}
 
 contestants of the sections about topics (fan-out measures gc-topics, redis and nats unless you name others):
 ${publishers.map(({ about, name }) => `  ${name.padEnd(17)}  ${about}`).join("\n")}
 
-contestants of formation, detection and growth:
-  ${clusters.map(({ name }) => name).join(", ")}
-
 contestants of idle:
   ${idlers.map(({ name }) => name).join(", ")}
 
-contestants of socket.io and socket.io-many:
+contestants of socket.io:
   ${adapters.map(({ name }) => name).join(", ")}
 
 The exit code is 0 on success, 1 if a section fails or a full run misses a required target, and 2 for a wrong option.
@@ -81,9 +74,7 @@ const names = (some: ReadonlyArray<{ readonly name: string }>) => some.map(({ na
 
 /** Each subject once: some take part in several sections. */
 const allSubjects = [
-  ...new Map(
-    [...subjects, ...callers, ...builds, ...publishers, ...clusters, ...adapters].map((one) => [one.name, one])
-  ).values()
+  ...new Map([...subjects, ...callers, ...publishers, ...clusters, ...adapters].map((one) => [one.name, one])).values()
 ]
 
 const integers = (flag: string, values: ReadonlyArray<string>, min: number, max: number) =>

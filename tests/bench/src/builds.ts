@@ -1,5 +1,4 @@
 /** The builds of gc that processes run: the one of this checkout and, with `--against`, the one of another. */
-import { releasedFolder } from "@gc/harness/lastRelease"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import type { RunContext } from "./section.ts"
@@ -15,15 +14,12 @@ export interface Built {
   readonly name: string
   /** Whether it runs the build of `--against`. */
   readonly old?: true
-  /** Whether it runs the sources of the last release, from the history of this clone. */
-  readonly isReleased?: boolean
   /** The name that its program knows. Default: `name`. */
   readonly variant?: string
 }
 
 /** The folder whose node_modules contains the build of a subject. */
-export const homeOf = ({ isReleased, old }: Pick<Built, "isReleased" | "old">): string =>
-  isReleased ? releasedFolder : old ? other : rivals
+export const homeOf = ({ old }: Pick<Built, "old">): string => (old ? other : rivals)
 
 /** The module to load before a program, so that it imports the build of its subject. */
 export const hooksOf = (subject: Built): string => {

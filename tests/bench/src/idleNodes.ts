@@ -35,8 +35,7 @@ export const idleNodes: RunSection = async (context) => {
     if (subject === undefined) return void (await Promise.all(formed.map(measure)))
     const nodes = Array.from({ length: size }, () => 1)
     await ProcessGroup.use({ contestant: subject, nodes, published, signal }, async (group) => {
-      group.start()
-      if ((await group.sees(group.processes, { up: group.processes }, formationTimeout)) === undefined) {
+      if (!(await group.form(formationTimeout))) {
         throw new Error(`${subject.name} did not form a cluster within ${formationTimeout / 1_000} s`)
       }
       formed.push([subject, group])

@@ -1,28 +1,9 @@
 /** The labels and units of measurements of clusters. Sections write them, and reports look them up. */
 
-export const formationLabel = (size: number): string => `${size} processes, until each sees all`
-
-/** A cluster in which most nodes share processes. */
-export const nodesLabel = (size: number): string => `${size} nodes, of which most share processes`
-
 /** A cluster of idle nodes with a process each. */
 export const idleLabel = (size: number): string => `an idle node of ${size}`
 
-export const killLabel = (size: number): string => `SIGKILL of one of ${size}, until all others see it`
-
-export const units = {
-  fromStart: "ms from the start order",
-  fromSpawn: "ms from the first spawn",
-  formation: "s until each sees all",
-  work: "s of CPU until then",
-  failedDials: "% of dials failed",
-  suspected: "Suspected until then",
-  cpu: "% of a core, idle",
-  memory: "MiB (RSS), idle",
-  beyondEffect: "MiB in addition to Effect alone",
-  trimmed: "MiB in addition to Effect alone, with trimMemory",
-  broadcasts: "broadcasts of 64 B per second, received by all"
-} as const
+export const units = { cpu: "% of a core, idle", memory: "MiB (RSS), idle" } as const
 
 /** A cluster of real nodes that find each other through seeds. */
 export const largeLabel = (size: number): string => `${size} nodes from three seeds`
@@ -60,8 +41,6 @@ export const stepUnits = {
 
 export const broadcastLabel = (bytes: number): string => `broadcasts of ${bytes.toLocaleString("en-US")} B`
 
-export const serversLabel = (size: number): string => `${size} servers, one broadcast in each turn`
-
 /** The figures of broadcasts with socket.io, in the order of the report. */
 export const broadcastUnits = {
   rate: "per second",
@@ -72,13 +51,6 @@ export const broadcastUnits = {
   cpus: "CPUs in use",
   p50: "delay p50, ms",
   p99: "delay p99, ms"
-} as const
-
-/** The measurements of the section `streams`. */
-export const streamLabels = {
-  chunks: { what: "a stream of 64 B, 64 at once", unit: "elements/s" },
-  rows: { what: "a stream of 64 B, one at a time", unit: "elements/s" },
-  delayed: { what: "2,000 single rows over a delay", unit: "round trips" }
 } as const
 
 /** The kinds of traffic in the section `topics`. */

@@ -73,9 +73,13 @@ export const measureGroups = async (context: RunContext, few: number, many: numb
   const ratios = apis.flatMap((api) =>
     [few, many].map(whatOf).flatMap((what) => {
       const of = (following: Server.Following) => samples.of(`${api}-${following}`, what, "s of CPU")
-      const text = { what: `CPU time of ${what}`, target: atMost(1.56) }
+      const text = { what: `CPU time of ${what}` }
       return [
-        ...ratioOf(of("unsent"), of("unfollowed"), { ...text, likeForLike: "both write to each socket once" }),
+        ...ratioOf(of("unsent"), of("unfollowed"), {
+          ...text,
+          target: atMost(1.56),
+          likeForLike: "both write to each socket once"
+        }),
         ...ratioOf(of("groups"), of("unfollowed"), {
           ...text,
           likeForLike: "the first also writes ten changes to each socket"

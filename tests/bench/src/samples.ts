@@ -29,12 +29,6 @@ export class Samples {
     if (note !== undefined) series.notes.add(note)
   }
 
-  /** Adds a time. `undefined` stands for a timeout, and adds the limit with a note. */
-  addTime(subject: string, what: string, unit: string, millis: number | undefined, limit: number): void {
-    const note = millis === undefined ? `not within ${limit / 1_000} s: the limit stands for it` : undefined
-    this.add(subject, what, unit, millis ?? limit, note)
-  }
-
   of(subject: string, what: string, unit: string): Measurement | undefined {
     const found = this.#find(subject, what, unit)
     return found && toMeasurement(found)
@@ -48,7 +42,3 @@ export class Samples {
     return this.#series.find((one) => one.contestant === subject && one.what === what && one.unit === unit)
   }
 }
-
-/** The remark for a ratio in which a limit stands for a timeout. */
-export const limitRemark = (...measurements: ReadonlyArray<Measurement | undefined>): string =>
-  measurements.some((one) => one?.note !== undefined) ? "; a limit stands for what took longer" : ""

@@ -1,31 +1,22 @@
 /** The sections of the benchmark, in the order of the report. */
 import { cache } from "./cache/cache.ts"
 import { calls } from "./calls/calls.ts"
-import { changedSchemas, entities, schemas } from "./calls/costs.ts"
 import { corrections } from "./calls/overheads/corrections.ts"
 import { largeRows, ownRunners, tokens } from "./calls/overheads/overheads.ts"
-import { streams } from "./calls/streams.ts"
 import { typedCalls } from "./calls/typedCalls.ts"
 import { deploys } from "./deploys.ts"
-import { detection } from "./detection.ts"
-import { formation } from "./formation.ts"
-import { growth } from "./growth.ts"
 import { idleNodes } from "./idleNodes.ts"
-import { imports } from "./imports.ts"
 import { large, largeOne } from "./large/large.ts"
 import { links } from "./links/links.ts"
-import { memory } from "./links/memory.ts"
 import { operations } from "./operations.ts"
 import { presence } from "./presence.ts"
 import { presenceGroups } from "./presenceGroups.ts"
 import { registry } from "./registry/registry.ts"
 import type { RunSection } from "./section.ts"
-import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
+import { socketIo } from "./socketIo/socketIo.ts"
 import { startup } from "./startup/startup.ts"
-import { subscribed } from "./startup/subscribed.ts"
 import { allPublish, fanOut, rareTopics } from "./topics/fanOut.ts"
 import { loneMessage } from "./topics/loneMessage.ts"
-import { mixed } from "./topics/mixed.ts"
 import { questions } from "./topics/questions.ts"
 import { topics } from "./topics/topics.ts"
 
@@ -38,14 +29,6 @@ export interface NamedSection {
 export const sections: ReadonlyArray<NamedSection> = [
   { name: "links", about: "messages one way, round trips, and a hundred requests at a time", run: links },
   { name: "calls", about: "calls one after another, and a hundred at a time", run: calls },
-  { name: "streams", about: "streams in chunks and in single rows, on loopback and over a delay", run: streams },
-  {
-    name: "entities",
-    about: "the CPU time of local, remote and persisted entity calls, beside the last release",
-    run: entities
-  },
-  { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
-  { name: "changed-schemas", about: "the same for calls between two versions of a large app", run: changedSchemas },
   { name: "typed-calls", about: "the CPU time of calls whose schema lists, strips or renames fields", run: typedCalls },
   {
     name: "operations",
@@ -78,25 +61,8 @@ export const sections: ReadonlyArray<NamedSection> = [
     run: rareTopics
   },
   { name: "questions", about: "one of 3 and 10 processes asks on a topic, and waits for each answer", run: questions },
-  {
-    name: "mixed",
-    about: "a million messages among 10 processes that all publish, one of which runs the last release",
-    run: mixed
-  },
-  { name: "memory", about: "memory of both processes while the receiver stops reading", run: memory },
-  { name: "formation", about: "3 and 30 processes that start together, until each sees all", run: formation },
-  {
-    name: "detection",
-    about: "one of ten processes is killed, leaves, joins or stops, until all others see it",
-    run: detection
-  },
   { name: "deploys", about: "10,000 POSTs through nginx, while three servers are replaced in turn", run: deploys },
   { name: "idle", about: "the CPU time and memory of an idle node among ten", run: idleNodes },
-  {
-    name: "growth",
-    about: "formation from a list of all nodes, idle nodes and broadcasts, by the number of nodes",
-    run: growth
-  },
   {
     name: "large",
     about: "100 nodes form from three seeds and open a presence; one joins, a tenth is killed",
@@ -116,12 +82,9 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "cache", about: "hits, misses and writes, beside BentoCache, Redis and callAll", run: cache },
   { name: "registry", about: "calls and holds among 100,000 keys, beside cluster.call and NATS", run: registry },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
-  { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
   {
     name: "startup",
     about: "the CPU time and memory that an Effect app needs to start, as it is, with subpaths and bundled",
     run: startup
-  },
-  { name: "subscribed", about: "from the start of a process until it has subscribed, beside Redis", run: subscribed },
-  { name: "import", about: "the import of @gc/core, compared with the modules of Effect that it uses", run: imports }
+  }
 ]

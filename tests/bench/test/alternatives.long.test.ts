@@ -2,11 +2,9 @@ import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
 import { corrections } from "../src/calls/overheads/corrections.ts"
 import { largeRows, ownRunners, tokens } from "../src/calls/overheads/overheads.ts"
-import { subscribed } from "../src/startup/subscribed.ts"
 
 describe("the benchmark's comparison with the alternatives", () => {
   const all = [
-    ["subscribed", subscribed, 2],
     ["large-rows", largeRows, 4],
     ["tokens", tokens, 4],
     ["own-runners", ownRunners, 4],

@@ -1,32 +1,21 @@
 import { sized } from "@gc/harness/size"
 import { fileURLToPath } from "node:url"
 import { describe, expect, it } from "vitest"
-import { changedSchemas, cpuUnit, entities, schemas } from "../src/calls/costs.ts"
+import { cpuUnit } from "../src/calls/costs.ts"
 import { typedCalls } from "../src/calls/typedCalls.ts"
 import { operations } from "../src/operations.ts"
-import type { RunContext } from "../src/section.ts"
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 
 const quickRun = { published: false, quick: true, rounds: 1, progress: () => {} }
 
-describe("the benchmark's comparison with the last release", () => {
-  const all = [
-    ["entities", entities, 3],
-    ["schemas", schemas, 6],
-    ["changed-schemas", changedSchemas, 1],
-    // Unless it is published, the other build runs these sources too.
-    ["operations", (context: RunContext) => operations({ ...context, against: root }), 41]
-  ] as const
-
-  it.for(all.slice(0, sized(1, all.length)))(
-    "returns the ratios of %s",
-    { timeout: 180_000 },
-    async ([, section, count], { signal }) => {
-      const { ratios } = await section({ ...quickRun, subjects: ["gc", "gc-released"], signal })
-      expect(ratios.filter(({ value }) => value > 0 && Number.isFinite(value))).toHaveLength(count)
-    }
-  )
+describe("the benchmark's comparison with another build", () => {
+  // Unless it is published, the other build runs these sources too.
+  it("returns a ratio for each operation", { timeout: 180_000 }, async ({ signal }) => {
+    const chosen = sized({ operations: ["entity"] }, {})
+    const { ratios } = await operations({ ...quickRun, ...chosen, against: root, signal })
+    expect(ratios.filter(({ value }) => value > 0 && Number.isFinite(value))).toHaveLength(sized(3, 41))
+  })
 
   it("only measures the operations that are named", { timeout: 60_000 }, async ({ signal }) => {
     const { ratios } = await operations({ ...quickRun, against: root, operations: ["popular key", "registry"], signal })

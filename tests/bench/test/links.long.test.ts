@@ -2,7 +2,6 @@ import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
 import { Sink } from "../src/roles/sink.ts"
 import { links } from "../src/links/links.ts"
-import { memory } from "../src/links/memory.ts"
 import { goalResults } from "../src/goals.ts"
 import type { RunContext } from "../src/section.ts"
 
@@ -44,15 +43,6 @@ describe("the benchmark of links", () => {
       "64 B, sendAll and consume, vs. node:net in slabs: gc-tcp-lent-batch/slab",
       "100 requests at a time, vs. node:net: gc-tcp-send/slab"
     ])
-  })
-
-  it("shows that a stopped reader stops the sender", async () => {
-    const tested = context()
-    const { measurements } = await memory({ ...tested, subjects: ["slab", "gc-tcp-batch"] })
-    const accepted = measurements.filter(({ unit }) => unit === "MiB taken by send")
-    expect(accepted.map(({ contestant: subject }) => subject)).toStrictEqual(["slab", "gc-tcp-batch"])
-    // The sender has 256 MiB to send.
-    expect(accepted.flatMap(({ samples }) => samples).filter((sample) => sample > 64)).toStrictEqual([])
   })
 
   it("ends its processes when the run is aborted", async () => {

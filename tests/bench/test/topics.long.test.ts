@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest"
 import { fanOutUnits, topicLabels, topicUnits } from "../src/labels.ts"
 import { allPublish, fanOut, rareTopics } from "../src/topics/fanOut.ts"
 import { loneMessage } from "../src/topics/loneMessage.ts"
-import { mixed } from "../src/topics/mixed.ts"
 import { questions } from "../src/topics/questions.ts"
 import { topics } from "../src/topics/topics.ts"
 
@@ -71,14 +70,13 @@ describe("the benchmark's section about rarely used topics", () => {
   })
 })
 
-describe("the benchmark's other sections in which all nodes publish", () => {
-  it.for([
-    { run: questions, what: "questions and answers among 2 nodes" },
-    { run: mixed, what: "2 nodes that all publish, one of which runs the last release" }
-  ])("measure $what", { timeout: 120_000 }, async ({ run, what }, { signal }) => {
+describe("the benchmark's section about questions", () => {
+  it("measures them among nodes that all publish", { timeout: 120_000 }, async ({ signal }) => {
     const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
-    const { measurements } = await run({ ...context, subjects: ["gc-topics"], nodes: [2] })
-    expect(new Set(measurements.map((one) => one.what))).toStrictEqual(new Set([what]))
+    const { measurements } = await questions({ ...context, subjects: ["gc-topics"], nodes: [2] })
+    expect(new Set(measurements.map(({ what }) => what))).toStrictEqual(
+      new Set(["questions and answers among 2 nodes"])
+    )
     expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
   })
 })

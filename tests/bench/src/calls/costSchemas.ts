@@ -1,4 +1,4 @@
-/** The schemas and values of the sections in `costs.ts`. */
+/** The schemas and values of the calls that the section `operations` measures. */
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
@@ -10,28 +10,9 @@ export interface Sample {
   readonly value: unknown
 }
 
-const words = "billing shipping customer order invoice account product discount payment contact"
-const ends =
-  "Id Name Street City Code Amount Count Note Email Phone Kind State Rate Total Label Key Rank Size Unit Zone"
-const names = words.split(" ").flatMap((word) => ends.split(" ").map((end) => word + end))
-
-/** Returns a struct of 200 fields, and a value that has the first `filled` of them. */
-const wide = (fieldOf: (type: Plain) => Plain, filled: number): Sample => ({
-  schema: Schema.Struct(
-    Object.fromEntries(names.map((name, index) => [name, fieldOf(index % 2 === 0 ? Schema.Int : Schema.String)]))
-  ),
-  value: Object.fromEntries(
-    names.slice(0, filled).map((name, index) => [name, index % 2 === 0 ? index : `text ${index}`])
-  )
-})
-
-export const samples: Readonly<Record<"small" | "large" | "sparse", Sample>> = {
-  small: {
-    schema: Schema.Struct({ id: Schema.Int, name: Schema.String, cents: Schema.Int }),
-    value: { id: 7, name: "customer 7", cents: 250 }
-  },
-  large: wide((type) => type, names.length),
-  sparse: wide(Schema.optionalKey, 3)
+export const small: Sample = {
+  schema: Schema.Struct({ id: Schema.Int, name: Schema.String, cents: Schema.Int }),
+  value: { id: 7, name: "customer 7", cents: 250 }
 }
 
 const codes = (prefix: string, length: number): Plain =>

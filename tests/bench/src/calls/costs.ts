@@ -2,20 +2,16 @@
  * Compares the CPU time of operations, such as entity calls and streamed rows, between builds of gc. The speed of a
  * shared machine changes within a second, so the builds take short turns. Each round has new processes.
  */
-import { unpackReleased } from "@gc/harness/lastRelease"
 import type { Worker } from "@gc/harness/Worker"
 import { basename } from "node:path"
 import { type Built, chosenOf, homeOf } from "../builds.ts"
 import { compiled } from "../cluster/compiled.ts"
 import type { Answers, Order } from "../cluster/roles/turns.ts"
 import { ask, withWorkers } from "../cluster/workers.ts"
-import { ratioOf } from "../report/statistics.ts"
 import { orderOf, roundsOf } from "../rounds.ts"
 import { Samples } from "../samples.ts"
-import { atMost, type RunContext, type RunSection } from "../section.ts"
-import { type Kind, labels, type Plan, planOf, type Turns } from "./plans.ts"
-
-export const subjects: ReadonlyArray<Built> = [{ name: "gc" }, { name: "gc-released", isReleased: true }]
+import { type RunContext } from "../section.ts"
+import { type Kind, labels, type Plan, type Turns } from "./plans.ts"
 
 export const cpuUnit = "µs of CPU"
 
@@ -52,8 +48,7 @@ export const measureRound = (
   samples: Samples
 ): Promise<void> => {
   const { published, signal } = context
-  const programOf = (build: Built): string =>
-    published || build.isReleased ? compiled(plan.source, homeOf(build)) : plan.source
+  const programOf = (build: Built): string => (published ? compiled(plan.source, homeOf(build)) : plan.source)
   const round = (spawn: (program: string) => Worker<Order<Kind>, Answers>): Promise<void> =>
     takeTurns<Kind>(
       context,
@@ -71,54 +66,13 @@ export const measureCosts = async (
   context: RunContext,
   name: string,
   plan: Plan,
-  all: ReadonlyArray<Built> = subjects
+  all: ReadonlyArray<Built>
 ): Promise<Samples> => {
   const samples = new Samples(name)
-  const chosen = chosenOf(all, context, ({ isReleased }) => !isReleased)
-  if (chosen.some(({ isReleased }) => isReleased)) await unpackReleased()
+  const chosen = chosenOf(all, context, () => true)
   for (let number = 1; number <= roundsOf(context, 1); number++) {
     context.progress(`${name}: round ${number}`)
     await measureRound(context, plan, chosen, samples)
   }
   return samples
-}
-
-/** A section with the ratios of this build to the last release. They have no target, because one round can't decide about one. */
-const comparing =
-  (name: string, plan: Plan): RunSection =>
-  async (context) => {
-    const samples = await measureCosts(context, name, plan)
-    const ratios = plan.kinds.flatMap((kind) =>
-      ratioOf(samples.of("gc", labels[kind], cpuUnit), samples.of("gc-released", labels[kind], cpuUnit), {
-        what: labels[kind],
-        likeForLike: "like for like: the same program"
-      })
-    )
-    return { name, measurements: samples.measurements, ratios }
-  }
-
-/** A remote call runs through so much code that it keeps getting faster for many seconds. */
-export const entities: RunSection = comparing(
-  "entities",
-  planOf("entityCosts", ["localEntity", "remoteEntity", "persistedEntity"], { warmUp: 8, measured: 100 })
-)
-
-export const schemas: RunSection = comparing(
-  "schemas",
-  planOf("costs", ["smallCall", "smallRow", "largeCall", "largeRow", "sparseCall", "sparseRow"], {
-    warmUp: 3,
-    measured: 15
-  })
-)
-
-export const changedSchemas: RunSection = async (context) => {
-  const name = "changed-schemas"
-  const plan = planOf("versionCosts", ["oneVersion", "twoVersions"], { warmUp: 3, measured: 20 })
-  const samples = await measureCosts(context, name, plan)
-  const ratios = ratioOf(samples.of("gc", labels.twoVersions, cpuUnit), samples.of("gc", labels.oneVersion, cpuUnit), {
-    what: "a call between two versions, vs. one within a version",
-    likeForLike: "like for like: the same values",
-    target: atMost(2)
-  })
-  return { name, measurements: samples.measurements, ratios }
 }

@@ -3,7 +3,6 @@ import { node } from "@gc/harness/Child"
 import { freePorts } from "@gc/harness/ports"
 import { Worker } from "@gc/harness/Worker"
 import { homeOf } from "../builds.ts"
-import { now } from "../clock.ts"
 import { compiled } from "./compiled.ts"
 import type { Subject } from "./subjects.ts"
 import type { Answers, Order, Report, Slot, Usage } from "./roles/role.ts"
@@ -39,7 +38,7 @@ export class Process extends Worker<Order, Answers, Report> {
       this.hasLoaded = true
     }
     super(
-      node(program, ...(subject.args ?? [])),
+      node(program),
       { onFailure: fail, onReport },
       { env: { HOME: process.env["HOME"], NODE_COMPILE_CACHE: undefined }, name: `process of ${subject.name}` }
     )
@@ -49,13 +48,10 @@ export class Process extends Worker<Order, Answers, Report> {
 
 export class ProcessGroup {
   readonly processes: ReadonlyArray<Process>
-  /** The time of the first start. */
-  readonly spawnedAt: number
   readonly #failed: Promise<never>
 
-  private constructor(processes: ReadonlyArray<Process>, spawnedAt: number, failed: Promise<never>) {
+  private constructor(processes: ReadonlyArray<Process>, failed: Promise<never>) {
     this.processes = processes
-    this.spawnedAt = spawnedAt
     this.#failed = failed
   }
 
@@ -72,13 +68,12 @@ export class ProcessGroup {
     problem.promise.catch(() => {})
     const abort = (): void => problem.reject(options.signal.reason)
     options.signal.addEventListener("abort", abort)
-    const spawnedAt = now()
     let number = 0
     const processes = options.nodes.map((nodes) => {
       const slots = Array.from({ length: nodes }, () => ({ name: `n${number + 1}`, port: ports[number++] as number }))
       return new Process(options, slots, problem.reject)
     })
-    const group = new ProcessGroup(processes, spawnedAt, problem.promise)
+    const group = new ProcessGroup(processes, problem.promise)
     try {
       await group.#race(
         Promise.all(processes.map((each) => each.until("it loaded", () => each.hasLoaded, loadTimeout)))
@@ -90,30 +85,12 @@ export class ProcessGroup {
     }
   }
 
-  /** Tells processes to start their nodes, and returns the time. */
-  start(processes: ReadonlyArray<Process> = this.processes): number {
-    const at = now()
-    for (const each of processes) each.tell({ order: "start", nodes: each.slots, slots: this.slots })
-    return at
-  }
-
-  /**
-   * Waits until all nodes of `processes` see all of `up` and none of `gone`. Returns the time since when this holds, or `undefined` after
-   * the timeout.
-   */
-  async sees(
-    processes: ReadonlyArray<Process>,
-    { up = [], gone = [] }: { readonly up?: ReadonlyArray<Process>; readonly gone?: ReadonlyArray<Process> },
-    timeout: number
-  ): Promise<number | undefined> {
-    const names = (some: ReadonlyArray<Process>) => some.flatMap(({ slots }) => slots.map(({ name }) => name))
-    const order = { order: "watch", up: names(up), gone: names(gone) } as const
-    return this.#latest(processes.map((each) => each.ask(order, timeout)))
-  }
-
-  /** Waits until each process has received a number of messages since its start, and returns the time. */
-  async receive(processes: ReadonlyArray<Process>, messages: (to: Process) => number, timeout: number) {
-    return this.#latest(processes.map((each) => each.ask({ order: "received", messages: messages(each) }, timeout)))
+  /** Starts all nodes, and returns whether each has seen all others within the timeout. */
+  async form(timeout: number): Promise<boolean> {
+    const { processes, slots } = this
+    for (const each of processes) each.tell({ order: "start", nodes: each.slots, slots })
+    const order = { order: "watch", up: slots.map(({ name }) => name) } as const
+    return !(await this.#race(Promise.all(processes.map((each) => each.ask(order, timeout))))).includes(undefined)
   }
 
   async usage(processes: ReadonlyArray<Process>): Promise<ReadonlyArray<Usage>> {
@@ -124,31 +101,9 @@ export class ProcessGroup {
     })
   }
 
-  /** The CPU time of all processes since their start, in seconds. */
-  async cpuSeconds(): Promise<number> {
-    return (await this.usage(this.processes)).reduce((sum, { cpuMillis }) => sum + cpuMillis / 1_000, 0)
-  }
-
-  /** Returns the function that counts an event of gc in all processes, until now. */
-  async events(): Promise<(event: string) => number> {
-    const all = await this.#race(
-      Promise.all(this.processes.map((each) => each.ask({ order: "events" }, answerTimeout)))
-    )
-    if (all.includes(undefined)) throw new Error('a process did not answer "events"')
-    return (event) => all.reduce((sum, each) => sum + (each?.[event] ?? 0), 0)
-  }
-
   /** Waits, but fails when a process does. */
   async sleep(millis: number): Promise<void> {
     await this.#race(new Promise((resolve) => setTimeout(resolve, millis)))
-  }
-
-  async #latest(answers: ReadonlyArray<Promise<Answers["watch"] | undefined>>): Promise<number | undefined> {
-    const received = await this.#race(Promise.all(answers))
-    return received.reduce<number | undefined>(
-      (last, answer) => (last === undefined || answer === undefined ? undefined : Math.max(last, answer.at)),
-      0
-    )
   }
 
   #race<A>(promise: Promise<A>): Promise<A> {

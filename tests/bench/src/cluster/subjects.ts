@@ -5,7 +5,6 @@ import type { RunContext } from "../section.ts"
 
 export interface Subject extends Built {
   readonly program: string
-  readonly args?: ReadonlyArray<string>
   /** Whether the benchmark has to install it. Tests run without it. */
   readonly rival?: true
 }
@@ -13,7 +12,7 @@ export interface Subject extends Built {
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 /** gc with the default security, TLS. */
-export const gc: Subject = { name: "gc", program: at("roles/gc.ts") }
+const gc: Subject = { name: "gc", program: at("roles/gc.ts") }
 
 /** Whether it runs gc, of either build. */
 export const isGc = ({ program }: Subject): boolean => program === gc.program
@@ -22,22 +21,15 @@ export const isGc = ({ program }: Subject): boolean => program === gc.program
 export const gcNode: Subject = { name: "gc-node", program: at("roles/gcNode.ts") }
 
 /** A mesh on `node:tls` alone: each pair connects once with a pre-shared key, and sends heartbeats. */
-export const raw: Subject = { name: "raw-mesh", program: at("roles/raw.ts") }
+const raw: Subject = { name: "raw-mesh", program: at("roles/raw.ts") }
 
-export const moleculer: Subject = {
+const moleculer: Subject = {
   name: "moleculer",
   program: at("../../rivals/cluster/moleculer.ts"),
   rival: true
 }
 
-export const libp2p: Subject = { name: "libp2p", program: at("../../rivals/cluster/libp2p.ts"), rival: true }
-
-/** An idle process that has loaded these modules. */
-export const bare = (modules: ReadonlyArray<string>): Subject => ({
-  name: "effect loaded, idle",
-  program: at("roles/bare.ts"),
-  args: modules
-})
+const libp2p: Subject = { name: "libp2p", program: at("../../rivals/cluster/libp2p.ts"), rival: true }
 
 export const subjects: ReadonlyArray<Subject> = [raw, gc, moleculer, libp2p]
 

@@ -7,8 +7,8 @@ interface Meeting {
   readonly secret: string
 }
 
-/** The handling of messages at the listening process: count them, return them, or leave them unread. */
-export type Mode = "count" | "echo" | "unread"
+/** The handling of messages at the listening process: count them, or return them. */
+export type Mode = "count" | "echo"
 
 export type Order =
   | { readonly order: "listen"; readonly secret: string }
@@ -30,14 +30,6 @@ export type Order =
       readonly count: number
       readonly concurrency: number
     }
-  | {
-      readonly order: "stream"
-      readonly variant: string
-      readonly size: number
-      readonly count: number
-      readonly together: number
-    }
-  | { readonly order: "overload"; readonly variant: string; readonly size: number; readonly count: number }
   | { readonly order: "usage" }
 
 /** The answers by the names of the orders. Times are milliseconds of `clock.ts`. */
@@ -50,15 +42,6 @@ export interface Answers {
   /** The time of each round trip in microseconds. */
   readonly ping: { readonly micros: ReadonlyArray<number> }
   readonly request: { readonly startedAt: number; readonly endedAt: number }
-  readonly stream: { readonly startedAt: number; readonly endedAt: number }
-  readonly overload: { readonly started: true }
   /** CPU time since the start of the last order, in microseconds. */
-  readonly usage: {
-    readonly cpuMicros: number
-    readonly rssBytes: number
-    /** The number of messages sent since then. */
-    readonly sent: number
-    /** The reason why sending failed, or an empty string. */
-    readonly problem: string
-  }
+  readonly usage: { readonly cpuMicros: number }
 }

@@ -39,17 +39,13 @@ export class LinkPair {
     this.#dialer = dialer
   }
 
-  /** Starts a listening process, and one that connects to it. `via` may replace the address with that of a proxy. */
-  static async start(
-    context: RunContext,
-    subject: Subject,
-    via = async (address: string): Promise<string> => address
-  ): Promise<LinkPair> {
+  /** Starts a listening process, and one that connects to it. */
+  static async start(context: RunContext, subject: Subject): Promise<LinkPair> {
     const secret = randomBytes(32).toString("hex")
     const pair = new LinkPair(start(context, subject, "listener"), start(context, subject, "dialer"))
     try {
       const { address } = await pair.listener({ order: "listen", secret })
-      await pair.dialer({ order: "connect", meeting: { address: await via(address), secret } })
+      await pair.dialer({ order: "connect", meeting: { address, secret } })
     } catch (error) {
       pair.kill()
       throw error

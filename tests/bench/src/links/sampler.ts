@@ -112,15 +112,4 @@ export class Sampler {
     const { count, millis } = await measure(work, this.#durations, this.#rates, `${name} requests`)
     return (count / millis) * 1_000
   }
-
-  /** Measures elements of 64 bytes per second in one stream. */
-  async elements(pair: LinkPair, { name, variant = name }: Subject, together: number): Promise<number> {
-    const work: DoWork = async (count) => {
-      await pair.listener({ order: "expect", variant, mode: "echo", size: 64, count })
-      const { endedAt, startedAt } = await pair.dialer({ order: "stream", variant, size: 64, count, together })
-      return { count, millis: endedAt - startedAt, cpuMicros: 0 }
-    }
-    const { count, millis } = await measure(work, this.#durations, this.#rates, `${name} stream ${together}`)
-    return (count / millis) * 1_000
-  }
 }

@@ -48,7 +48,7 @@ export const makeSplitter = (onFrame: OnFrame): ((chunk: Uint8Array) => void) =>
 
 /** A way to write messages to a stream. */
 export interface Writer {
-  readonly flood: (messages: ReadonlyArray<Uint8Array>, count: number, sent: (count: number) => void) => Promise<void>
+  readonly flood: (messages: ReadonlyArray<Uint8Array>, count: number) => Promise<void>
   /** Writes one message, at the latest at the end of this turn of the event loop. */
   readonly post: (bytes: Uint8Array, start: number, end: number) => void
 }
@@ -77,8 +77,8 @@ export class FrameClient implements Client {
     resume?.()
   }
 
-  flood(size: number, count: number, sent: (count: number) => void): Promise<void> {
-    return this.#writer.flood(messagesOf(size), count, sent)
+  flood(size: number, count: number): Promise<void> {
+    return this.#writer.flood(messagesOf(size), count)
   }
 
   ping(size: number, count: number): Promise<Array<number>> {

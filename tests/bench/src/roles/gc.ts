@@ -38,7 +38,6 @@ const serveBytes = (sink: Sink) =>
   Effect.gen(function* () {
     const channel = yield* Channel.bytes("bytes")
     while (true) {
-      if (sink.mode === "unread") yield* Effect.promise(() => sink.untilRead())
       const messages = yield* channel.receive
       if (sink.mode === "echo") {
         yield* channel.sendAll(

@@ -27,7 +27,7 @@ export const makeBytesClient = (peer: NodeName) =>
     })
     yield* Effect.forkScoped(replies)
 
-    const inBatches = Effect.fnUntraced(function* (size: number, count: number, sent: (count: number) => void) {
+    const inBatches = Effect.fnUntraced(function* (size: number, count: number) {
       const messages = messagesOf(size)
       const max = batchOf(size)
       for (let index = 0; index < count;) {
@@ -36,14 +36,12 @@ export const makeBytesClient = (peer: NodeName) =>
           batch.push(messages[index & 15] as Uint8Array)
         }
         yield* channel.sendAll(peer, batch)
-        sent(index)
       }
     })
-    const oneByOne = Effect.fnUntraced(function* (size: number, count: number, sent: (count: number) => void) {
+    const oneByOne = Effect.fnUntraced(function* (size: number, count: number) {
       const messages = messagesOf(size)
       for (let index = 0; index < count; index++) {
         yield* channel.send(peer, messages[index & 15] as Uint8Array)
-        sent(index + 1)
       }
     })
     // Like a call of the raw subjects, it has one object to wait on, and no generator.
@@ -55,7 +53,7 @@ export const makeBytesClient = (peer: NodeName) =>
     }
     const { pings, requests } = calling(call)
     return (run: Run, batched: boolean): Client => ({
-      flood: (size, count, sent) => run(batched ? inBatches(size, count, sent) : oneByOne(size, count, sent)),
+      flood: (size, count) => run(batched ? inBatches(size, count) : oneByOne(size, count)),
       ping: (size, count) => run(pings(size, count)),
       request: (size, count, concurrency) => run(requests(size, count, concurrency))
     })

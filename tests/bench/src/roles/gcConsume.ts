@@ -11,7 +11,6 @@ const serve = (sink: Sink) =>
   Effect.gen(function* () {
     const channel = yield* Channel.bytes("bytes")
     while (true) {
-      if (sink.mode === "unread") yield* Effect.promise(() => sink.untilRead())
       yield* channel.consume((messages) => {
         if (sink.mode === "echo") {
           const replies = messages.map(({ message }) => message.slice())

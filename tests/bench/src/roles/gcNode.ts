@@ -1,6 +1,6 @@
 /** The calls of `@gc/node`: promises and JSON, like those of Moleculer. */
 import { type Cluster, join } from "@gc/node"
-import { arraysOf, callConcurrently, type Client, type Listing, type Pair, readArrays, timeCalls } from "./sink.ts"
+import { callConcurrently, type Client, type Pair, timeCalls } from "./sink.ts"
 
 const pair = (security: "plain" | "psk"): Pair => {
   const joinAs = (name: string, nodes: ReadonlyArray<string>, secret: string): Promise<Cluster> =>
@@ -16,9 +16,6 @@ const pair = (security: "plain" | "psk"): Pair => {
     listen: async (_sink, secret) => {
       const cluster = await joinAs("listener", [], secret)
       cluster.serve("echo", ({ text }: { readonly text: string }) => text)
-      cluster.serve("list", async function* ({ count, size, together }: Listing) {
-        yield* arraysOf(size, count, together)
-      })
       return cluster.self.addresses.join()
     },
     connect: async (address, secret) => {
@@ -28,8 +25,7 @@ const pair = (security: "plain" | "psk"): Pair => {
       const client: Client = {
         flood: () => Promise.reject(new Error("gc-node measures only calls")),
         ping: (size, count) => timeCalls(count, call("x".repeat(size))),
-        request: (size, count, concurrency) => callConcurrently(count, concurrency, call("x".repeat(size))),
-        stream: (size, count, together) => readArrays(cluster.stream("list", { size, count, together }), size * count)
+        request: (size, count, concurrency) => callConcurrently(count, concurrency, call("x".repeat(size)))
       }
       return () => client
     }

@@ -17,11 +17,10 @@ export const makeTypedClient = (peer: NodeName) =>
     const channel = yield* Channel.make("typed", Note)
     const replies = yield* Queue.unbounded<number>()
     yield* Effect.forkScoped(Stream.runForEach(channel.messages, ({ message }) => Queue.offer(replies, message.id)))
-    const flood = Effect.fnUntraced(function* (size: number, count: number, sent: (count: number) => void) {
+    const flood = Effect.fnUntraced(function* (size: number, count: number) {
       const text = "x".repeat(size)
       for (let id = 0; id < count; id++) {
         yield* channel.send(peer, { id, text })
-        sent(id + 1)
       }
     })
     const pings = Effect.fnUntraced(function* (size: number, count: number) {
@@ -45,7 +44,7 @@ export const makeTypedClient = (peer: NodeName) =>
       for (let id = 0; id < Math.min(count, concurrency - 1); id++) yield* Queue.take(replies)
     })
     return (run: Run): Client => ({
-      flood: (size, count, sent) => run(flood(size, count, sent)),
+      flood: (size, count) => run(flood(size, count)),
       ping: (size, count) => run(pings(size, count)),
       request: (size, count, concurrency) => run(requests(size, count, concurrency))
     })

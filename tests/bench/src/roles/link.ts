@@ -29,18 +29,10 @@ const pairs: Record<string, () => Promise<Pair>> = {
 
 const sink = new Sink()
 let client: ((variant: string) => Client) | undefined
-let sent = 0
-let problem = ""
 let before = process.cpuUsage()
 
 const begin = (): void => {
-  sent = 0
-  problem = ""
   before = process.cpuUsage()
-}
-
-const count = (messages: number): void => {
-  sent = messages
 }
 
 const clientOf = (variant: string): Client => {
@@ -65,7 +57,7 @@ const handlersOf = (pair: Pair): Handlers => ({
   flood: async ({ count: messages, size, variant }) => {
     begin()
     const startedAt = now()
-    await clientOf(variant).flood(size, messages, count)
+    await clientOf(variant).flood(size, messages)
     return { startedAt }
   },
   ping: async ({ count, size, variant }) => {
@@ -78,26 +70,9 @@ const handlersOf = (pair: Pair): Handlers => ({
     await clientOf(variant).request(size, count, concurrency)
     return { startedAt, endedAt: now() }
   },
-  stream: async ({ count, size, together, variant }) => {
-    begin()
-    const { stream } = clientOf(variant)
-    if (stream === undefined) throw new Error(`${variant} has no streams`)
-    const startedAt = now()
-    await stream(size, count, together)
-    return { startedAt, endedAt: now() }
-  },
-  overload: async ({ count: messages, size, variant }) => {
-    begin()
-    clientOf(variant)
-      .flood(size, messages, count)
-      .catch((error: unknown) => {
-        problem = error instanceof Error ? error.message : String(error)
-      })
-    return { started: true }
-  },
   usage: async () => {
     const { system, user } = process.cpuUsage(before)
-    return { cpuMicros: system + user, rssBytes: process.memoryUsage.rss(), sent, problem }
+    return { cpuMicros: system + user }
   }
 })
 
@@ -107,9 +82,7 @@ if (load === undefined) throw new Error(`there is no pair "${name}": expected on
 const handlers = handlersOf(await load())
 
 // A lost link fails the current order, but does not end the process.
-process.on("unhandledRejection", (error) => {
-  problem = error instanceof Error ? error.message : String(error)
-})
+process.on("unhandledRejection", (error) => process.stderr.write(`${String(error)}\n`))
 process.on("disconnect", () => process.exit(0))
 process.on("message", ({ id, ...order }: (Order | { readonly order: "leave" }) & { readonly id?: number }) => {
   if (order.order === "leave") process.exit(0)

@@ -32,9 +32,6 @@ const onConnection = (sink: Sink) => (socket: Socket) => {
   const split = makeSplitter(serve(sink, writersOf(socket)))
   socket.on("data", (chunk: Buffer) => {
     split(chunk)
-    if (sink.mode !== "unread") return
-    socket.pause()
-    void sink.untilRead().then(() => socket.resume())
   })
 }
 

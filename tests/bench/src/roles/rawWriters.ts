@@ -24,16 +24,14 @@ const framed = (bytes: Uint8Array, start: number, end: number): Uint8Array => {
 
 /** One buffer and one write per message. */
 export const oneWriteEach = (socket: Socket): Writer => ({
-  flood: async (messages, count, sent) => {
+  flood: async (messages, count) => {
     for (let index = 0; index < count; index++) {
       const message = messages[index & 15] as Uint8Array
       const room = socket.write(framed(message, 0, message.length))
       if (!room) {
-        sent(index + 1)
         await drained(socket)
       }
     }
-    sent(count)
   },
   post: (bytes, start, end) => void socket.write(framed(bytes, start, end))
 })
@@ -51,7 +49,7 @@ export const corked = (socket: Socket): Writer => {
     socket.uncork()
   }
   return {
-    flood: async (messages, count, sent) => {
+    flood: async (messages, count) => {
       const size = messages[0]?.length ?? 0
       const batch = batchOf(size)
       for (let index = 0; index < count;) {
@@ -61,11 +59,9 @@ export const corked = (socket: Socket): Writer => {
         }
         socket.uncork()
         if (socket.writableNeedDrain) {
-          sent(index)
           await drained(socket)
         }
       }
-      sent(count)
     },
     post: (bytes, start, end) => {
       if (!isCorked) {
@@ -117,17 +113,15 @@ export const slabbed = (socket: Socket): Writer => {
     socket.uncork()
   }
   return {
-    flood: async (messages, count, sent) => {
+    flood: async (messages, count) => {
       const size = messages[0]?.length ?? 0
       for (let index = 0; index < count; index++) {
         put(messages[index & 15] as Uint8Array, 0, size)
         if (socket.writableNeedDrain) {
-          sent(index + 1)
           await drained(socket)
         }
       }
       flush()
-      sent(count)
     },
     post: (bytes, start, end) => {
       put(bytes, start, end)

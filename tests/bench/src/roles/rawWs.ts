@@ -13,18 +13,16 @@ const drained = (ws: WebSocket): Promise<void> => new Promise((resolve) => socke
 
 const flood =
   (ws: WebSocket, batched: boolean): Writer["flood"] =>
-  async (messages, count, sent) => {
+  async (messages, count) => {
     const batch = batched ? batchOf(messages[0]?.length ?? 0) : 1
     for (let index = 0; index < count;) {
       if (batched) socketOf(ws).cork()
       for (const end = Math.min(count, index + batch); index < end; index++) ws.send(messages[index & 15] as Uint8Array)
       if (batched) socketOf(ws).uncork()
       if (ws.bufferedAmount > highWaterMark && socketOf(ws).writableNeedDrain) {
-        sent(index)
         await drained(ws)
       }
     }
-    sent(count)
   }
 
 const each = (ws: WebSocket): Writer => ({
@@ -67,9 +65,6 @@ const onConnection = (sink: Sink) => (ws: WebSocket) => {
   ws.on("message", (data: RawData) => {
     const bytes = bytesOf(data)
     onFrame(bytes, 0, bytes.length)
-    if (sink.mode !== "unread") return
-    ws.pause()
-    void sink.untilRead().then(() => ws.resume())
   })
 }
 

@@ -5,31 +5,18 @@ import type * as RpcClient from "effect/rpc/RpcClient"
 import type { RpcClientError } from "effect/rpc/RpcClientError"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
-import * as Stream from "effect/Stream"
 import { calling } from "./calling.ts"
 import { type Client, type Sink, messagesOf, numbered } from "./sink.ts"
 
 export const Calls = RpcGroup.make(
   Rpc.make("Push", { payload: { bytes: Schema.Uint8Array } }),
-  Rpc.make("Echo", { payload: { bytes: Schema.Uint8Array }, success: Schema.Uint8Array }),
-  Rpc.make("List", {
-    payload: { size: Schema.Int, count: Schema.Int, together: Schema.Int },
-    success: Schema.Uint8Array,
-    stream: true
-  })
+  Rpc.make("Echo", { payload: { bytes: Schema.Uint8Array }, success: Schema.Uint8Array })
 )
 
 export const handlers = (sink: Sink) =>
   Calls.toLayer({
-    Push: ({ bytes }) =>
-      sink.mode === "unread" ? Effect.promise(() => sink.untilRead()) : Effect.sync(() => sink.count(bytes.length)),
-    Echo: ({ bytes }) => Effect.succeed(bytes),
-    List: ({ count, size, together }) => {
-      const messages = messagesOf(size)
-      return Stream.range(1, count, together).pipe(
-        Stream.map((index) => messages[index & 15] as Uint8Array<ArrayBuffer>)
-      )
-    }
+    Push: ({ bytes }) => Effect.sync(() => sink.count(bytes.length)),
+    Echo: ({ bytes }) => Effect.succeed(bytes)
   })
 
 /** The number of calls in flight when messages are sent one way. */
@@ -40,14 +27,12 @@ export const clientOf = (
   run: <A>(effect: Effect.Effect<A, RpcClientError>) => Promise<A>
 ): Client => {
   let next = 0
-  const flood = (size: number, count: number, sent: (count: number) => void) => {
+  const flood = (size: number, count: number) => {
     const messages = messagesOf(size)
     let begun = 0
-    let done = 0
     const worker = Effect.gen(function* () {
       while (begun < count) {
         yield* calls.Push({ bytes: messages[begun++ & 15] as Uint8Array<ArrayBuffer> }, { discard: true })
-        sent(++done)
       }
     })
     return Effect.all(
@@ -56,18 +41,9 @@ export const clientOf = (
     )
   }
   const { pings, requests } = calling((size) => Effect.suspend(() => calls.Echo({ bytes: numbered(size, next++) })))
-  const stream = Effect.fnUntraced(function* (size: number, count: number, together: number) {
-    const received = yield* Stream.runFold(
-      calls.List({ size, count, together }),
-      () => 0,
-      (sum, element) => sum + element.length
-    )
-    if (received !== size * count) return yield* Effect.die(`received ${received} bytes instead of ${size * count}`)
-  })
   return {
-    flood: (size, count, sent) => run(flood(size, count, sent)),
+    flood: (size, count) => run(flood(size, count)),
     ping: (size, count) => run(pings(size, count)),
-    request: (size, count, concurrency) => run(requests(size, count, concurrency)),
-    stream: (size, count, together) => run(stream(size, count, together))
+    request: (size, count, concurrency) => run(requests(size, count, concurrency))
   }
 }

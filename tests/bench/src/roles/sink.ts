@@ -4,31 +4,13 @@ import type { Mode } from "../links/orders.ts"
 
 /** The dialing end of a subject. */
 export interface Client {
-  /** Sends messages of one size as fast as the peer reads them. Calls `sent` with the number of messages that were sent so far. */
-  readonly flood: (size: number, count: number, sent: (count: number) => void) => Promise<void>
+  /** Sends messages of one size as fast as the peer reads them. */
+  readonly flood: (size: number, count: number) => Promise<void>
   /** Makes round trips one at a time, and returns the time of each in microseconds. */
   readonly ping: (size: number, count: number) => Promise<Array<number>>
   /** Sends requests, `concurrency` at a time, and waits for all replies. */
   readonly request: (size: number, count: number, concurrency: number) => Promise<void>
-  /** Makes one call that returns a stream of `count` elements, which its handler produces `together` at a time. Absent if the subject has no streams. */
-  readonly stream?: (size: number, count: number, together: number) => Promise<void>
 }
-
-/** Produces the elements of a stream as arrays of strings, for the subjects whose streams have no chunks of their own. */
-export function* arraysOf(size: number, count: number, together: number): Generator<ReadonlyArray<string>> {
-  const text = "x".repeat(size)
-  for (let left = count; left > 0; left -= together) yield Array.from({ length: Math.min(left, together) }, () => text)
-}
-
-/** Reads such a stream, and fails unless it has this many characters. */
-export const readArrays = async (arrays: AsyncIterable<ReadonlyArray<string>>, expected: number): Promise<void> => {
-  let received = 0
-  for await (const some of arrays) for (const element of some) received += element.length
-  if (received !== expected) throw new Error(`received ${received} characters instead of ${expected}`)
-}
-
-/** The parameters of a call that returns a stream. */
-export type Listing = Readonly<Record<"size" | "count" | "together", number>>
 
 /** The program of a pair of processes. It has one or several subjects, its variants. */
 export interface Pair {
@@ -43,7 +25,6 @@ export class Sink {
   #size = 0
   #left = 0
   #lastArrived: PromiseWithResolvers<number> = Promise.withResolvers()
-  readonly #waiting: Array<() => void> = []
 
   expect(variant: string, mode: Mode, size: number, count: number): void {
     this.variant = variant
@@ -51,7 +32,6 @@ export class Sink {
     this.#size = size
     this.#left = count
     this.#lastArrived = Promise.withResolvers()
-    for (const wake of this.#waiting.splice(0)) wake()
   }
 
   /** The time when the last of the expected messages arrived. */
@@ -63,11 +43,6 @@ export class Sink {
   count(bytes: number): void {
     if (bytes !== this.#size) throw new Error(`received a message of ${bytes} bytes instead of ${this.#size}`)
     if (--this.#left === 0) this.#lastArrived.resolve(now())
-  }
-
-  /** Waits while messages are to be left unread. */
-  async untilRead(): Promise<void> {
-    while (this.mode === "unread") await new Promise<void>((resolve) => this.#waiting.push(resolve))
   }
 }
 

@@ -11,7 +11,7 @@ import { now } from "../clock.ts"
 import { compiled } from "../cluster/compiled.ts"
 import type { Order } from "../cluster/roles/socketIo.ts"
 import { ask, askAll, saveProfiles, withWorkers } from "../cluster/workers.ts"
-import { broadcastLabel, broadcastUnits, serversLabel } from "../labels.ts"
+import { broadcastLabel, broadcastUnits } from "../labels.ts"
 import { roundsOf, schedule } from "../rounds.ts"
 import { Samples } from "../samples.ts"
 import type { RunContext, RunSection } from "../section.ts"
@@ -185,13 +185,4 @@ export const socketIo: RunSection = async (context) => {
   ].map(({ count, size }) => ({ what: broadcastLabel(size), size, count, perTurn: count }))
   await measureAll(context, 3, context.quick ? bursts.slice(0, 1) : bursts, samples)
   return { name: "socket.io", measurements: samples.measurements, ratios: [] }
-}
-
-/** Many servers, with one broadcast in each turn of the event loop. */
-export const socketIoMany: RunSection = async (context) => {
-  const samples = new Samples("socket.io-many")
-  for (const size of context.nodes ?? [10, 30]) {
-    await measureAll(context, size, [{ what: serversLabel(size), size: 100, count: 500, perTurn: 1 }], samples)
-  }
-  return { name: "socket.io-many", measurements: samples.measurements, ratios: [] }
 }

@@ -37,7 +37,7 @@ const bundle = async (app: string, cwd: string, signal: AbortSignal): Promise<st
 }
 
 /** Runs an app with its arguments, and returns the two figures that it prints. */
-export const start = async (
+const start = async (
   args: ReadonlyArray<string>,
   cwd: string,
   signal: AbortSignal

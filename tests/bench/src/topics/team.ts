@@ -26,8 +26,6 @@ export interface Shape {
   readonly allPublish: boolean
   /** If set, each message is for one of this many users, whose topics are spread over the nodes. */
   readonly users?: number
-  /** Whether one subscribing process runs the last release, which must have been unpacked. */
-  readonly isMixed?: boolean
 }
 
 const program = new URL("../roles/topics/program.ts", import.meta.url)
@@ -56,16 +54,14 @@ export class Team {
   constructor(subject: Subject, shape: Shape, isPublished: boolean) {
     const { allPublish, nodes, users = 0 } = shape
     const [command = "", ...args] = node(program, subject.client, `${allPublish ? nodes : 1}`, `${users}`)
-    const spawn = (role: string, isReleased = false): Process => {
-      const hooks = isPublished || isReleased ? ["--import", hooksOf({ ...subject, isReleased })] : []
+    const spawn = (role: string): Process => {
+      const hooks = isPublished ? ["--import", hooksOf(subject)] : []
       return new Worker([command, ...hooks, ...args], {}, { name: `${role} of ${subject.name}` })
     }
     const length = allPublish && (users === 0 || nodes <= maxSeparateNodes) ? nodes : Math.min(nodes, maxProcesses)
     this.subject = subject
     this.shape = shape
-    this.subscribers = Array.from({ length }, (_, at) =>
-      spawn("subscriber", shape.isMixed === true && at === length - 1)
-    )
+    this.subscribers = Array.from({ length }, () => spawn("subscriber"))
     this.publishers = allPublish
       ? Array.from({ length: nodes }, (_, at) => this.subscribers[at % length] as Process)
       : [spawn("publisher")]

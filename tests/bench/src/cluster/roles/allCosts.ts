@@ -5,11 +5,11 @@ import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Stream from "effect/Stream"
-import { samples } from "../../calls/costSchemas.ts"
+import { small } from "../../calls/costSchemas.ts"
 import { startEffectCaller, startEffectServer } from "./effectPair.ts"
 import { repeated, serveEffectTurns, setUp } from "./effectTurns.ts"
 
-const { schema, value } = samples.small
+const { schema, value } = small
 const group = RpcGroup.make(Rpc.make("Echo", { payload: schema, success: schema }))
 const names = ["first", "second", "third"]
 

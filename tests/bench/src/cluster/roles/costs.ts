@@ -5,7 +5,7 @@ import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Stream from "effect/Stream"
-import { type Sample, samples } from "../../calls/costSchemas.ts"
+import { type Sample, small } from "../../calls/costSchemas.ts"
 import { startEffectPair } from "./effectPair.ts"
 import { repeated, serveEffectTurns, setUp, type Work } from "./effectTurns.ts"
 import { makeMessageBatches } from "./messageCosts.ts"
@@ -28,18 +28,8 @@ const makeBatches = Effect.gen(function* () {
     return [repeated(count, () => any.Echo(value)), rows] as const
   })
 
-  const [smallCall, smallRow] = yield* echo("small", samples.small, 1_000)
-  const [largeCall, largeRow] = yield* echo("large", samples.large, 128)
-  const [sparseCall, sparseRow] = yield* echo("sparse", samples.sparse, 320)
-  return {
-    ...(yield* makeMessageBatches(caller, server)),
-    smallCall,
-    smallRow,
-    largeCall,
-    largeRow,
-    sparseCall,
-    sparseRow
-  }
+  const [smallCall, smallRow] = yield* echo("small", small, 1_000)
+  return { ...(yield* makeMessageBatches(caller, server)), smallCall, smallRow }
 })
 
 const batches = setUp(makeBatches)

@@ -10,11 +10,11 @@ import * as Rpc from "effect/rpc/Rpc"
 import * as Schema from "effect/Schema"
 import * as Activity from "effect/workflow/Activity"
 import * as Workflow from "effect/workflow/Workflow"
-import { samples } from "../../calls/costSchemas.ts"
+import { small } from "../../calls/costSchemas.ts"
 import { startEffectPair } from "./effectPair.ts"
 import { repeated, serveEffectTurns, setUp } from "./effectTurns.ts"
 
-const { schema, value } = samples.small
+const { schema, value } = small
 
 const entity = Entity.make("Mirror", [
   Rpc.make("Echo", { payload: schema, success: schema }),

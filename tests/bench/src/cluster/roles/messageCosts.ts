@@ -8,13 +8,13 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
-import { samples } from "../../calls/costSchemas.ts"
+import { small } from "../../calls/costSchemas.ts"
 import type { Work } from "./effectTurns.ts"
 import { Arrivals, type Batch, keys, keySets } from "./turns.ts"
 
 type Node = Context.Context<Cluster.Cluster>
 
-const { schema, value } = samples.small
+const { schema, value } = small
 
 class Events extends Topics.Service<Events>()("bench/Events", { name: "events", schema }) {}
 class Jobs extends Channel.Service<Jobs>()("bench/Jobs", { name: "jobs", schema }) {}

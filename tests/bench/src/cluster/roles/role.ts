@@ -1,7 +1,4 @@
-/**
- * The common part of the processes of all subjects: it handles orders, and records when each node sees the others. Each `at` is a time
- * of `clock.ts`.
- */
+/** The common part of the processes of all subjects: it handles orders, and records which nodes each node sees. */
 import { now } from "../../clock.ts"
 
 /** A node with its port. `identity` is the id by which others dial it, if its process reports one. */
@@ -11,38 +8,24 @@ export interface Slot {
   readonly identity?: string
 }
 
-/**
- * An order to a process. `watch` is answered when all its nodes see the nodes `up`, but not the nodes `gone`; `received`, when it has
- * received so many messages since the start.
- */
+/** An order to a process. `watch` is answered when all its nodes see the nodes `up`. */
 export type Order =
   | { readonly order: "start"; readonly nodes: ReadonlyArray<Slot>; readonly slots: ReadonlyArray<Slot> }
-  | { readonly order: "watch"; readonly up: ReadonlyArray<string>; readonly gone: ReadonlyArray<string> }
+  | { readonly order: "watch"; readonly up: ReadonlyArray<string> }
   | { readonly order: "usage" }
-  | { readonly order: "events" }
-  | { readonly order: "received"; readonly messages: number }
-  | { readonly order: "broadcast"; readonly messages: number; readonly bytes: number }
-
-interface Since {
-  readonly at: number
-}
 
 /** The resources that a process has used since its start. */
-export interface Usage extends Since {
+export interface Usage {
+  /** A time of `clock.ts`. */
+  readonly at: number
   readonly cpuMillis: number
   readonly rssBytes: number
 }
 
-/** How often each event of `gc_events_total` has happened to the nodes of a process. */
-export type Events = Readonly<Record<string, number>>
-
 /** The answers by the names of the orders. */
 export interface Answers {
-  readonly watch: Since
-  readonly received: Since
-  readonly broadcast: Since
+  readonly watch: true
   readonly usage: Usage
-  readonly events: Events
 }
 
 export type Report =
@@ -56,25 +39,15 @@ type Received = (Order | { readonly order: "leave" }) & { readonly id?: number }
 export interface Observer {
   readonly up: (peer: string) => void
   readonly gone: (peer: string) => void
-  readonly received: (messages: number) => void
 }
 
 /** A running node. */
 export interface Running {
   readonly leave: () => Promise<void>
-  /** Sends messages to all other nodes. */
-  readonly broadcast?: (messages: number, bytes: number) => Promise<void>
-  /** Counts the events of all nodes of the process. */
-  readonly events?: () => Events
 }
 
 /** Starts one node. */
 export type Start = (self: Slot, slots: ReadonlyArray<Slot>, observer: Observer) => Promise<Running>
-
-/** The peers that a node has seen: whether they are up, and since when. */
-type Seen = Map<string, { readonly up: boolean; readonly at: number }>
-
-const latest = (times: ReadonlyArray<number>): number => times.reduce((a, b) => Math.max(a, b), 0)
 
 const send = (report: Report): void => {
   process.send?.(report)
@@ -90,12 +63,11 @@ const fail = (error: unknown): void => {
 
 class Handler {
   readonly #start: Start
-  readonly #nodes: Array<{ readonly name: string; readonly seen: Seen; readonly running: Running }> = []
-  readonly #seen: Array<{ readonly name: string; readonly seen: Seen }> = []
-  /** The orders that wait for a condition. Each function returns whether it has answered. */
-  #waiting: Array<() => boolean> = []
-  #received = 0
-  #receivedAt = 0
+  readonly #running: Array<Running> = []
+  /** For each node, the names of the nodes that it sees, including its own. */
+  readonly #seen: Array<Set<string>> = []
+  /** Answers the order `watch` if its condition holds. */
+  #check = (): void => {}
 
   constructor(start: Start) {
     this.#start = start
@@ -107,10 +79,12 @@ class Handler {
         await Promise.all(order.nodes.map((slot) => this.#startNode(slot, order.slots)))
         return
       case "watch":
-        this.#answerWhen(this.#holdsSince(order.up, order.gone), order.id)
-        return
-      case "received":
-        this.#answerWhen(() => (this.#received >= order.messages ? this.#receivedAt : undefined), order.id)
+        this.#check = () => {
+          if (!this.#seen.every((seen) => order.up.every((name) => seen.has(name)))) return
+          this.#check = () => {}
+          answer(order.id, true)
+        }
+        this.#check()
         return
       case "usage": {
         const { system, user } = process.cpuUsage()
@@ -118,73 +92,20 @@ class Handler {
         answer(order.id, { at: now(), cpuMillis: (user + system) / 1_000, rssBytes })
         return
       }
-      case "events":
-        answer(order.id, this.#nodes[0]?.running.events?.() ?? {})
-        return
-      case "broadcast": {
-        const at = now()
-        await this.#nodes[0]?.running.broadcast?.(order.messages, order.bytes)
-        answer(order.id, { at })
-        return
-      }
       case "leave":
-        await Promise.all(this.#nodes.map(({ running }) => running.leave()))
+        await Promise.all(this.#running.map((running) => running.leave()))
         process.exit(0)
     }
   }
 
   async #startNode(self: Slot, slots: ReadonlyArray<Slot>): Promise<void> {
-    const seen: Seen = new Map()
-    this.#seen.push({ name: self.name, seen })
-    const onChange = (up: boolean) => (peer: string) => {
-      if (peer === self.name || (seen.get(peer)?.up ?? false) === up) return
-      seen.set(peer, { up, at: now() })
+    const seen = new Set([self.name])
+    this.#seen.push(seen)
+    const up = (peer: string): void => {
+      seen.add(peer)
       this.#check()
     }
-    const received = (messages: number): void => {
-      this.#received += messages
-      this.#receivedAt = now()
-      this.#check()
-    }
-    const running = await this.#start(self, slots, { up: onChange(true), gone: onChange(false), received })
-    this.#nodes.push({ name: self.name, seen, running })
-  }
-
-  #answerWhen(holds: () => number | undefined, id: number | undefined): void {
-    this.#waiting.push(() => {
-      const at = holds()
-      if (at === undefined) return false
-      answer(id, { at })
-      return true
-    })
-    this.#check()
-  }
-
-  #check(): void {
-    if (this.#waiting.length > 0) this.#waiting = this.#waiting.filter((hasAnswered) => !hasAnswered())
-  }
-
-  /** Returns the time since when all of it holds. Checks first what was missing last time, since that is usually still missing. */
-  #holdsSince(up: ReadonlyArray<string>, gone: ReadonlyArray<string>): () => number | undefined {
-    let missing = (): boolean => false
-    return () => {
-      if (missing()) return undefined
-      const since: Array<number> = []
-      for (const { name, seen } of this.#seen) {
-        for (const peer of up) {
-          if (peer === name) continue
-          missing = () => seen.get(peer)?.up !== true
-          if (missing()) return undefined
-          since.push(seen.get(peer)?.at ?? 0)
-        }
-        for (const peer of gone) {
-          missing = () => seen.get(peer)?.up !== false
-          if (missing()) return undefined
-          since.push(seen.get(peer)?.at ?? 0)
-        }
-      }
-      return latest(since)
-    }
+    this.#running.push(await this.#start(self, slots, { up, gone: (peer) => void seen.delete(peer) }))
   }
 }
 
