@@ -1,3 +1,7 @@
+/**
+ * Gives awkward and disagreeing values to the options that hold a secret or restrict access. No stranger may get in without a warning,
+ * and no secret may reach a log or an error.
+ */
 import { assert, describe, it } from "vitest"
 import { accessSetUps } from "../src/secrets/access.ts"
 import { disagreements } from "../src/secrets/disagreements.ts"

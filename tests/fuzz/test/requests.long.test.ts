@@ -1,3 +1,4 @@
+/** Sends malformed, truncated and reset requests to every kind of port that gc listens or mounts on. The process has to keep working. */
 import { Child, node } from "@gc/harness/Child"
 import { seeds, sized } from "@gc/harness/size"
 import * as fc from "fast-check"

@@ -1,4 +1,11 @@
-/** `npm run schemas`: sends values between edited schemas, and prints what has arrived. */
+/**
+ * `npm run schemas`: sends values between edited schemas, and prints what has arrived.
+ *
+ * Each seed generates a schema and an edit of it. The check fails on a wrong value, and on an error where the JSON codecs would have
+ * delivered a value. A schema that the binary format rejects has to give an error or the right value, and an added optional field may
+ * change no other value. Each seed also generates a union of tagged structs and other members. Calls have to deliver its values exactly,
+ * without running a check or a transformation of a member that wasn't sent.
+ */
 import { begin, commandLine, integer } from "@gc/harness/commandLine"
 import { randomInt } from "node:crypto"
 import { tryCodecs } from "./codecs.ts"

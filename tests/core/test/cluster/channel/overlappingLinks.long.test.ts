@@ -1,4 +1,9 @@
-/** Generated situations in which several links between two nodes overlap. `TEST_SEEDS` repeats one of them. */
+/**
+ * Generated situations in which several links between two nodes overlap. `TEST_SEEDS` repeats one of them.
+ *
+ * Messages have to keep their order and content, and a gap has to follow each loss. No message may be held back for longer than the
+ * protocol allows, and no gap may wait for a link that may never come.
+ */
 import { assert, it } from "@effect/vitest"
 import { limits } from "@gc/core/protocol"
 import { seeds } from "@gc/harness/size"
