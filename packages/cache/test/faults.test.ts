@@ -102,6 +102,20 @@ const faults: Record<string, (fixture: Fixture, one: Server, other: Server) => E
     yield* network.heal
     yield* reconnect(fixture, one, other)
   }),
+  // A server that has just paused doesn't vouch for anyone, but still reaches both ends.
+  "a broken link beside busy servers": Effect.fnUntraced(function* (fixture, one, other) {
+    const { network, servers, work } = fixture
+    yield* network.blackhole([one.host, other.host])
+    const isRefused = yield* Random.nextBoolean
+    if (isRefused) yield* one.node.cluster.disconnect(other.node.cluster.self.name)
+    const rest = [...servers.values()].filter((each) => each !== one && each !== other)
+    const pauseAll = (meanwhile: Effect.Effect<unknown, unknown>) =>
+      rest.reduce((inner, each) => pause(fixture, each, inner), meanwhile)
+    const turn = yield* oneOf([600, 1_500, 2_500])
+    for (let passed = 0; passed < 18_000; passed += turn)
+      yield* Effect.andThen(pauseAll(work(turn, [one.host])), fixture.pass(60))
+    if (isRefused) yield* Effect.andThen(network.heal, reconnect(fixture, one, other))
+  }),
   "a refused link of the only node with a cache": Effect.fnUntraced(function* (fixture, one) {
     const [first, second] = yield* replaceOthers(fixture, one)
     yield* fixture.network.blackhole([one.host, first!.host])
