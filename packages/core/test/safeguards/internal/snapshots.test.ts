@@ -1,5 +1,5 @@
 import { Effect, Random } from "effect"
-import { describe, expect, it } from "vitest"
+import { describe, expect, it, vi } from "vitest"
 import { copyOf, sizeOfLargeCopy, snapshotOf } from "../../../src/safeguards/internal/snapshots.ts"
 
 const copy = <A>(value: A): A => copyOf<A>(snapshotOf(value))
@@ -141,6 +141,16 @@ describe("a snapshot", () => {
     expect(second).toStrictEqual(original)
     expect([second[0].price, second.page.number, Object.keys(second)]).toEqual([100, 1, ["0", "2", "page"]])
     expect([first.count, second.count, constructed, second.state === connection]).toEqual([0, 1, 1, true])
+  })
+
+  it("inspects rows as often if a value refers to them many times as if it does so twice", () => {
+    const inspectionsWith = (length: number): number => {
+      const stores = Object.freeze(new (class extends Array {})())
+      using ownKeys = vi.spyOn(Reflect, "ownKeys")
+      snapshotOf(Array.from({ length }, () => ({ stores })))
+      return ownKeys.mock.calls.filter(([target]) => target === stores).length
+    }
+    expect(inspectionsWith(100)).toBe(inspectionsWith(2))
   })
 
   it("handles any depth, also of frozen objects around one that isn't", () => {
