@@ -14,8 +14,8 @@
  *   others still reach, until its discovery has answered, and for a round trip after a long pause or a minute without reads. It also
  *   happens while two nodes with a cache are connected to a third that has one, but not to each other.
  * - A node runs one lookup at a time for a key. If that takes more than 3 seconds, a later reader starts another.
- * - Each reader gets its own copy of the plain objects, arrays and dates in a value, including the rows of postgres.js. Other
- *   instances of classes are shared, and so is any part that the lookup has frozen at every depth. If the copies take milliseconds,
+ * - Each reader gets its own copy of the plain objects, arrays and dates in a value, including the results of `pg` and postgres.js.
+ *   Other instances of classes are shared, and so is any part that the lookup has frozen at every depth. If the copies take milliseconds,
  *   the node logs a warning.
  * - A node clears its caches when a member goes down, when the next one joins, and after a lost message or a long pause. It also does
  *   so when a member leaves that has ever used `invalidate` or `invalidateAll`, has cut off work, or is exiting without a shutdown.

@@ -37,7 +37,7 @@ export interface Cache<T, Key extends string = string> {
   readonly name: string
   /**
    * Returns the cached value of a key, or looks it up. Concurrent reads share one lookup. If that throws, they all reject with its
-   * error, which isn't cached. Each read returns its own copy of the plain objects, arrays and dates in the value,
+   * error, which isn't cached. Each read returns its own copy of the plain objects, arrays and dates in the value, and of a result of `pg`,
    * unless the lookup has frozen them at every depth. Once your node has left, nothing is cached any more.
    */
   get(key: Key): Promise<T>

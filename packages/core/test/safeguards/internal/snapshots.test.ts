@@ -153,6 +153,17 @@ describe("a snapshot", () => {
     expect(inspectionsWith(100)).toBe(inspectionsWith(2))
   })
 
+  it("shares an instance that only resembles a record or the result of a query", () => {
+    class Role {
+      name = "admin"
+    }
+    class Table {
+      rows = [{ price: 100 }]
+      fields = ["price"]
+    }
+    for (const instance of [new Role(), new Table()]) expect(copy({ instance }).instance).toBe(instance)
+  })
+
   it("handles any depth, also of frozen objects around one that isn't", () => {
     for (const seal of [(part: object) => part, Object.freeze]) {
       const deep = Array.from({ length: 50_000 }).reduce<object>((inner) => seal({ inner }), {})
