@@ -171,6 +171,15 @@ describe("a presence", () => {
     expect([short.error, all[4_298]?.error, all[4_299]?.error]).toEqual([undefined, undefined, undefined])
   })
 
+  it("says that it has been closed, instead of blaming a node that is still running", async () => {
+    const online = await (await joinTest(settings("a"))).presence("online")
+    const closing = online.close()
+    const closed = expect.objectContaining({ code: "Left", message: expect.stringContaining("online has been closed") })
+    expect(() => online.publish("ada")).toThrow(closed)
+    await expect(online.synced()).rejects.toThrow(closed)
+    await closing
+  })
+
   it("is empty after this node has left, and can't be opened or published to", async () => {
     const a = await joinTest(settings("a"))
     const online = await a.presence("online")

@@ -207,7 +207,7 @@ describe("a presence whose node has left", () => {
       const { message, reason } = yield* Effect.flip(atA.publish("ada", 1))
       assert.deepStrictEqual(
         [reason._tag, message],
-        ["NotConnected", 'presence x, key "ada": this node has left the cluster']
+        ["NotConnected", 'presence x, key "ada": the presence has closed, or this node has left the cluster']
       )
     })
   )
@@ -226,7 +226,7 @@ describe("a presence whose node has left", () => {
       )
       assert.strictEqual(
         (yield* Effect.flip(Fiber.join(opening))).message,
-        "channel gc/presence/x: this node has left the cluster"
+        "channel gc/presence/x: the presence has closed, or this node has left the cluster"
       )
     })
   )

@@ -10,6 +10,9 @@ import { WaitingRoom } from "../protocol/waitingRoom.ts"
 import { show } from "../../options/internal/optionValues.ts"
 import type { Kept, ValueCodec } from "./valueCodec.ts"
 
+/** Why a presence that is no longer open refuses to publish or to wait. */
+export const closed = "the presence has closed, or this node has left the cluster"
+
 /**
  * One `publish` call that is still in effect. Those for the same entry form a linked list, ordered by their last write.
  */
@@ -56,10 +59,9 @@ export class Publications<A> {
     })
   }
 
-  /** Publishes an entry until `end`. Returns an error instead if the entry is invalid, or the node has left. */
+  /** Publishes an entry until `end`. Returns an error instead if the entry is invalid, or the presence is closed. */
   begin(group: GroupName, key: string, value: A): Written<A> | PresenceError {
-    if (!this.#extension.isOpen())
-      return this.#errorOf(group, key, new NotConnected({ detail: "this node has left the cluster" }))
+    if (!this.#extension.isOpen()) return this.#errorOf(group, key, new NotConnected({ detail: closed }))
     if (!isKey(key)) {
       const type = typeof key === "string" ? "" : `, but is of type ${typeof key}`
       const detail = `the key must be a string of 1 to ${maxKeyLength} characters${type}`
