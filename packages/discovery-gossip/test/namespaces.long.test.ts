@@ -76,6 +76,26 @@ describe("two nodes in separate network namespaces", () => {
     })
   )
 
+  it.live.each([
+    ["their own addresses", {}, ["10.77.0.1", "10.77.0.2"]],
+    ["their own addresses, with broadcasts", { broadcastOnly: true }, ["10.77.0.1", "10.77.0.2"]],
+    ["the broadcast address of a small subnet", { broadcastOnly: true }, ["10.77.0.127", "10.77.0.127"]]
+  ] as const)("find each other if they start before their link with %s as ifAddr", ([, options, addresses]) =>
+    Effect.gen(function* () {
+      const names = yield* pair
+      for (const [index, name] of names.entries())
+        ip("-n", name, "addr", "add", `10.77.0.${index + 1}/25`, "dev", "gc0")
+      // The first interface has no carrier until the other one is up too.
+      ip("-n", names[0], "link", "set", "gc0", "up")
+      const one = yield* listen(names[0], { ...quick, ...options, ifAddr: addresses[0] }, "a", 1)
+      yield* until("a first lookup", () => one.lookups.length > 0)
+      ip("-n", names[1], "link", "set", "gc0", "up")
+      const other = yield* listen(names[1], { ...quick, ...options, ifAddr: addresses[1] }, "b", 2)
+      yield* untilLast(one, b)
+      yield* untilLast(other, a)
+    })
+  )
+
   it.live("find each other with the defaults and without a default route", () =>
     Effect.gen(function* () {
       const names = yield* pair
