@@ -36,7 +36,7 @@ const openTimer: Open = () => {
 
 /** Runs the check with a discovery that keeps something open, and that also waits on Effect's clock. */
 const outcome = Effect.fnUntraced(
-  function* (open: Open, track: (handle: object) => void, patience: number) {
+  function* (open: Open, track: (handle: object) => void, patience: number, isAfterList = false) {
     const server = createServer((socket) => socket.resume())
     yield* Effect.acquireRelease(
       Effect.promise(() => once(server.listen(0, "127.0.0.1"), "listening")),
@@ -48,10 +48,9 @@ const outcome = Effect.fnUntraced(
       yield* Effect.addFinalizer(() => Effect.sync(() => (close(), Network.untrack(handle))))
       return Stream.map(Stream.tick("1 minute"), () => Discovery.peers(peers))
     })
-    const layer = Layer.succeed(
-      Discovery.Discovery,
-      Discovery.make({ name: "own", looks: () => Stream.unwrap(opened) })
-    )
+    const listAndWatch = Stream.concat(Stream.make(Discovery.peers(peers)), Stream.unwrap(Effect.delay(opened, 200)))
+    const looks = () => (isAfterList ? listAndWatch : Stream.unwrap(opened))
+    const layer = Layer.succeed(Discovery.Discovery, Discovery.make({ name: "own", looks }))
     yield* exiting.checks[0]!.run(yield* makeSubject({ layer }, { ...capabilities, patience }))
   },
   Effect.scoped,
@@ -74,3 +73,10 @@ describe.each([
     Effect.map(outcome(open, Network.track, 20_000), (exit) => assert.strictEqual(exit._tag, "Success", String(exit)))
   )
 })
+
+it.live("the suite fails with a discovery that only opens its untracked watch after its first list", () =>
+  Effect.map(
+    outcome(openSocket, () => {}, 1_000, true),
+    (exit) => assert.match(String(exit), /after SIGTERM: TCPWRAP; /)
+  )
+)
