@@ -1,6 +1,6 @@
 /** Tests the rarer cases of src/pubsub/resumable-stream.mjs. tests/manual runs it with Next.js and the AI SDK. */
 import { type Cluster, join } from "@gc/node"
-import { afterAll, beforeAll, describe, expect, it } from "vitest"
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest"
 import { createResumableStreamContext } from "../src/pubsub/resumable-stream.mjs"
 
 const startNode = (seeds: ReadonlyArray<string>): Promise<Cluster> =>
@@ -32,11 +32,11 @@ afterAll(async () => {
 })
 
 /** Starts a stream on one node, which the other then resumes. `work` is the promise for which the first has to wait. */
-const generate = async () => {
+const generate = async (options = {}) => {
   const id = crypto.randomUUID()
   const { readable, writable } = new TransformStream<string, string>()
   const work = Promise.withResolvers<unknown>()
-  const context = createResumableStreamContext({ waitUntil: work.resolve })
+  const context = createResumableStreamContext({ waitUntil: work.resolve, ...options })
   Object.assign(globalThis, { resumableStreams: registries[0] })
   const own: ReadableStream<string> = await context.createNewResumableStream(id, () => readable)
   Object.assign(globalThis, { resumableStreams: registries[1] })
@@ -55,6 +55,16 @@ describe("the replacement for resumable-stream", () => {
     expect([await textOf(own), await textOf(resumed)]).toEqual(["one\n\n", "one\n\n"])
     await work
     expect(await resume()).toBeUndefined()
+  })
+
+  it("works with null as waitUntil, and then logs the failure of a stream", async () => {
+    using logged = vi.spyOn(console, "error").mockImplementation(() => {})
+    const { model, own, resume } = await generate({ waitUntil: null })
+    const resumed = await resume()
+    const failure = new Error("the model is overloaded")
+    await model.abort(failure)
+    for (const stream of [own, resumed]) await expect(textOf(stream)).rejects.toThrow("overloaded")
+    await expect.poll(() => logged.mock.calls).toEqual([[failure]])
   })
 
   it("fails its readers and the work if the model's stream fails", async () => {
