@@ -23,6 +23,8 @@ export interface Job extends AsyncDisposable {
   /**
    * Withdraws your node from the job, so that another member can take over. If the job or a run is in progress, its
    * signal aborts, and the promise waits until it has stopped. A leader also emits a last `change` with `false`.
+   *
+   * Don't await it inside the job or a run. The two would wait for each other, and no other node could take over.
    */
   end(): Promise<void>
 }
