@@ -44,6 +44,8 @@ export interface ConnectOptions {
  * Node.js looks up two names at a time and can't cancel a lookup, so a discovery that keeps asking for a name that times out would hold
  * up all lookups of the app. With these options, your lookups take turns with gc's, and leave one of the two places to the app.
  *
+ * They ignore the `family` option of your connection, which can therefore use both IPv4 and IPv6.
+ *
  * @category constructors
  * @since 0.8.0
  */
