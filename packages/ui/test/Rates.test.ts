@@ -144,6 +144,21 @@ describe("the figures of a cluster", () => {
     expect(history.figuresOf([a], 12_001).nodes).toEqual([{ name: "a", serves: [] }])
   })
 
+  it("don't show a node as overloaded for its start, but for the same work afterwards", () => {
+    const firstAlarm = (age: number, busyFor: number) => {
+      const history = new Rates.History()
+      for (let seconds = 0; seconds <= 40; seconds += 2) {
+        const busyTime = Math.min(seconds, busyFor) * 1_000
+        history.add(a, report(seconds, { busyTime, stalledTime: busyTime }), seconds * 1_000, age + seconds * 1_000)
+        if (history.figuresOf([a], seconds * 1_000).problems.length > 0) return seconds
+      }
+      return undefined
+    }
+    expect([firstAlarm(0, 10), firstAlarm(0, 40), firstAlarm(60_000, 10)]).toEqual([undefined, 14, 4])
+    // The clock of this node is far ahead.
+    expect(firstAlarm(-3_600_000, 10)).toBe(4)
+  })
+
   it("show a node as overloaded after it has stalled for 38 s between two reports", () => {
     const history = new Rates.History()
     history.add(a, report(0), 0)

@@ -121,11 +121,11 @@ export class Activities {
     return [...members].filter(({ instance }) => !this.#covered.has(instance)).map(({ name }) => name)
   }
 
-  onReport(node: Pick<Member, "instance">, report: Activity, at: number): void {
+  onReport(node: Pick<Member, "generation" | "instance">, report: Activity, at: number): void {
     const earlier = this.#recent.get(node.instance)?.reports ?? []
     const reports = [...earlier, report].slice(-reportsPerPoint)
     this.#recent.set(node.instance, { reports, receivedAt: at })
-    this.#history.add(node, report, at)
+    this.#history.add(node, report, at, at - node.generation)
   }
 
   /** Forgets a node's recent reports when the link to it has closed. */

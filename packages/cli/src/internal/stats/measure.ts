@@ -74,9 +74,9 @@ export const measure = Effect.fnUntraced(function* (
         Stream.filter((event) => event._tag === "Activity"),
         Stream.take(reportsPerNode),
         Stream.runForEach((event) =>
-          Effect.sync(() => {
+          Effect.map(Clock.currentTimeMillis, (time) => {
             latest.set(member.name, event)
-            history.add(member, event, now)
+            history.add(member, event, now, time - member.generation)
           })
         ),
         Effect.timeoutOption(reportTimeout)

@@ -12,6 +12,9 @@ export const maxReportAge = 10_000
 /** The maximum number of reports that are kept for a node, whatever its clock says. */
 const maxReports = 32
 
+/** A node isn't called overloaded for its work in this many milliseconds after joining, in which an app loads its code. */
+const startTime = 10_000
+
 /** The rates of a cluster's nodes, calls and topics, and the problems that they reveal. */
 export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
@@ -28,6 +31,8 @@ export interface Figures extends Rows {
 interface Reports {
   readonly reports: ReadonlyArray<Activity>
   readonly receivedAt: number
+  /** The end of the node's start, by the clock of its reports. */
+  readonly startedAt: number
 }
 
 /** The recent reports of each node. `now` is a time in milliseconds by any one clock of the caller. */
@@ -35,12 +40,15 @@ export class History {
   /** The reports of each node, keyed by instance ID so that a restarted node starts afresh. */
   readonly #nodes = new Map<string, Reports>()
 
-  add({ instance }: Pick<Member, "instance">, report: Activity, now: number): void {
-    const earlier = this.#nodes.get(instance)?.reports.filter(({ at }) => at < report.at) ?? []
+  /** `age` is the number of milliseconds since the node has started. It is negative if the node's clock is ahead. */
+  add({ instance }: Pick<Member, "instance">, report: Activity, now: number, age = Infinity): void {
+    const known = this.#nodes.get(instance)
+    const startedAt = known?.startedAt ?? (Math.abs(age) < startTime ? report.at + startTime - age : -Infinity)
+    const earlier = known?.reports.filter(({ at }) => at < report.at) ?? []
     const recent = earlier.filter(({ at }) => report.at - at <= period)
     // If there is no recent report, compare with the last older one. A blocked node can't report during the period.
     const kept = recent.length > 0 ? recent : earlier.slice(-1).filter(({ at }) => report.at - at <= 2 * period)
-    this.#nodes.set(instance, { reports: [...kept, report].slice(-maxReports), receivedAt: now })
+    this.#nodes.set(instance, { reports: [...kept, report].slice(-maxReports), receivedAt: now, startedAt })
   }
 
   /**
@@ -58,7 +66,9 @@ export class History {
     const samples = members.map((member): Sample => {
       const known = this.#nodes.get(member.instance)
       const reports = known === undefined || now - known.receivedAt > maxReportAge ? [] : known.reports
-      return { member, first: reports.length > 1 ? reports[0] : undefined, last: reports.at(-1) }
+      const earlier = reports.slice(0, -1)
+      const afterStart = earlier.find(({ at }) => at >= (known?.startedAt ?? -Infinity))
+      return { member, first: earlier[0], afterStart, last: reports.at(-1) }
     })
     const rows = rowsOf(samples)
     const unknown = samples.filter(({ first }) => first === undefined).length

@@ -20,7 +20,7 @@ import {
   type CacheOnNode,
   type CallOnNode,
   type CallRow,
-  type NodeRow,
+  loadOf,
   regroup,
   type Rows,
   type Sample,
@@ -158,14 +158,15 @@ export type Problem =
 const descending = <A>(list: ReadonlyArray<A>, valueOf: (each: A) => number | undefined): ReadonlyArray<A> =>
   list.toSorted((one, other) => (valueOf(other) ?? 0) - (valueOf(one) ?? 0))
 
-const overloadOf = ({ blocked = 0, busy, name, period = 0 }: NodeRow): ReadonlyArray<Overloaded> => {
+const overloadOf = (sample: Sample): ReadonlyArray<Overloaded> => {
+  const { blocked = 0, busy, period = 0 } = loadOf({ ...sample, first: sample.afterStart })
   const blockedTime = Math.round(blocked * period)
   const busyLimit = blocked >= maxShares.blocked ? maxShares.busy : maxBusy
   // A process that was suspended while it was idle has been blocked without being busy.
   const wasSuspended = busy !== undefined && busy < blocked / 2
   const isOverloaded =
     (blockedTime >= maxBlockedTime && !wasSuspended) || ((busy ?? 0) >= busyLimit && period >= minBusyPeriod)
-  return isOverloaded ? [{ kind: "overloaded", node: name, period, busy, blockedTime }] : []
+  return isOverloaded ? [{ kind: "overloaded", node: sample.member.name, period, busy, blockedTime }] : []
 }
 
 const isFailing = ({ failing = 0, failures = 0 }: CallRow | CallOnNode): boolean =>
@@ -269,7 +270,7 @@ export const problemsOf = (
   const contested = new Set(samples.flatMap(({ last }) => last?.contested ?? []))
   return [
     ...Array.from(contested, (node): Duplicate => ({ kind: "duplicate", node, period })),
-    ...descending(nodes.flatMap(overloadOf), (each) => (each.busy ?? 0) + each.blockedTime / each.period),
+    ...descending(samples.flatMap(overloadOf), (each) => (each.busy ?? 0) + each.blockedTime / each.period),
     ...descending(late, (each) => each.period),
     ...descending(
       samples.flatMap((sample) => pausedOn(sample, period)),

@@ -10,6 +10,8 @@ type Figure = number | undefined
 export interface Sample {
   readonly member: Pick<Member, "name" | "instance" | "metadata" | "appVersion">
   readonly first: Activity | undefined
+  /** Takes the place of `first` for a period that leaves out the node's start. */
+  readonly afterStart: Activity | undefined
   readonly last: Activity | undefined
 }
 
@@ -327,8 +329,9 @@ const cacheRowOf = (name: string, rows: ReadonlyArray<CacheOnNode>): CacheRow =>
   }
 }
 
-const nodeRowOf = (sample: Sample, calls: ReadonlyMap<string, CallOnNode>): NodeRow => {
-  const { first, last, member } = sample
+/** Measures the event loop of a node. */
+export const loadOf = (sample: Sample): Pick<NodeRow, "period" | "busy" | "blocked"> => {
+  const { first, last } = sample
   const period = periodOf(sample)
   const shareOf = (key: "busyTime" | "stalledTime"): Figure => {
     if (first?.[key] === undefined || last?.[key] === undefined) return undefined
@@ -336,6 +339,12 @@ const nodeRowOf = (sample: Sample, calls: ReadonlyMap<string, CallOnNode>): Node
     // Cap the share at 1. A pause is counted in full when it ends, so part of it may lie before the period.
     return share && Math.min(1, share)
   }
+  return { period, busy: shareOf("busyTime"), blocked: shareOf("stalledTime") }
+}
+
+const nodeRowOf = (sample: Sample, calls: ReadonlyMap<string, CallOnNode>): NodeRow => {
+  const { last, member } = sample
+  const { blocked, busy, period } = loadOf(sample)
   const total = (key: keyof CallFigures): Figure => period && sum([0, ...Array.from(calls.values(), (row) => row[key])])
   return {
     name: member.name,
@@ -343,8 +352,8 @@ const nodeRowOf = (sample: Sample, calls: ReadonlyMap<string, CallOnNode>): Node
     process: last && { hostname: last.hostname, pid: last.pid, script: last.script, runtime: last.runtime },
     memory: last?.memory === 0 ? undefined : last?.memory,
     period,
-    busy: shareOf("busyTime"),
-    blocked: shareOf("stalledTime"),
+    busy,
+    blocked,
     callsPerSecond: total("perSecond"),
     failures: total("failures"),
     serves: [...calls].flatMap(([name, { isServer }]) => (isServer ? [name] : [])).toSorted()
