@@ -87,11 +87,10 @@ describe("a cluster with generated names and epmd", { timeout: 300_000 }, () => 
     await says(page, "#problems", versions)
     for (const command of ["leaders", "stats", "doctor"]) expect(await shop.gcluster(command)).toContain(versions)
     expect(await third.metrics()).not.toContain("gc_job_failed_timestamp_seconds")
-    expect(await read(page, "#events, #summary")).not.toMatch(/no longer failing|No handlers are failing/)
+    expect(await read(page, "#summary")).not.toContain("No handlers are failing")
 
     third.child.signal("SIGUSR2")
-    await says(page, "#events", "The job report is no longer failing")
-    expect(await read(page, "#problems")).not.toContain("report")
+    await eventually(() => read(page, "#problems")).not.toContain("job report")
   })
 
   it("counts the calls to a key that nobody holds without an alarm, and finds a key among many presences", async () => {
@@ -127,7 +126,7 @@ describe("a cluster with generated names and epmd", { timeout: 300_000 }, () => 
     await eventually(async () => Math.min(...failures())).toBeGreaterThanOrEqual(4)
     await says(page, "#jobs tbody tr", /^mailbox\|none\|3\|/)
     const events = (await read(page, "#events li > span")).split("\n")
-    expect(events.filter((line) => line.includes("mailbox"))).toEqual(["The job mailbox is failing"])
+    expect(events.filter((line) => line.includes("mailbox"))).toEqual(["The job mailbox began to fail"])
     expect(await shop.gcluster("leaders")).toMatch(/^mailbox +\S+ +[23] +failing on/m)
   })
 

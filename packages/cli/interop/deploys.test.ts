@@ -45,7 +45,11 @@ describe("the deploys of a cluster with generated names and epmd", { timeout: 60
     await settled(page, "Both nodes are up and see each other")
     await says(page, "#jobs tbody tr", /^report\|(?!none)/)
     await old.child.stop()
-    await says(page, "#problems .notice", /^The last candidate for the job report, .*, left at [\d:]+\.$/)
+    await says(
+      page,
+      "#problems .notice",
+      /^No node has run the job report since [\d:]+, and its last candidate, .*, has left\.$/
+    )
     expect(await alarmsOf(page)).toEqual([])
     await expectUsable(page)
   })
@@ -113,10 +117,10 @@ describe("the deploys of a cluster with generated names and epmd", { timeout: 60
   it("warns of the removed job after a minute, and says when that expires, although a node of the last release reports it", async () => {
     const page = await open(browser, await pruned.ui())
     await eventually(() => read(page, "#problems .soft")).toMatch(
-      /job report.* left at .*unless you have removed or renamed it\. This warning expires by [\d:]+\./
+      /job report.* has left.*unless you have removed or renamed it\. This warning expires by [\d:]+\./
     )
     expect(await read(page, "#problems .bad, #jobs tr.bad")).toBe("")
     for (const command of ["leaders", "stats", "doctor"])
-      expect(await pruned.gcluster(command)).toMatch(/left at [^]*unless you have removed or renamed\s+the\s+job/)
+      expect(await pruned.gcluster(command)).toMatch(/has\s+left[^]*unless you have removed or renamed\s+the\s+job/)
   })
 })

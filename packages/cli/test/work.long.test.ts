@@ -38,7 +38,7 @@ describe("the work of a cluster", { timeout: 120_000 }, () => {
     expect(await findings()).toMatchObject([{ status: "ok", about: "outbox" }])
     for (const command of ["leaders", "stats"]) {
       expect((await run(command)).stdout).toMatch(
-        new RegExp(`\noutbox +none +0 +last candidate worker@127.0.0.1 left at ${time}\n`)
+        new RegExp(`\noutbox +none +0 +no leader since ${time}, last candidate worker@127.0.0.1 has left\n`)
       )
     }
   })

@@ -9,7 +9,7 @@ import { byName, list, when } from "./words.ts"
 const fewEvents = 14
 
 const texts: Readonly<
-  Record<Exclude<Kind, "leader" | "failing" | "working">, readonly [one: string, several: string, sign: Sign]>
+  Record<Exclude<Kind, "leader" | "failing">, readonly [one: string, several: string, sign: Sign]>
 > = {
   up: ["joined", "joined", "ok"],
   restarted: ["restarted", "restarted", "ok"],
@@ -64,14 +64,14 @@ const Event = ({ among, at, by, from, job = "", kind, nodes, why }: Happening): 
       </Line>
     )
   }
-  if (kind === "failing" || kind === "working") {
+  if (kind === "failing") {
     return (
-      <Line at={at} sign={kind === "failing" ? "soft" : "ok"} nodes={[]}>
+      <Line at={at} sign="soft" nodes={[]}>
         {"The job "}
         <b>
           <Foreign text={job} />
         </b>
-        {kind === "failing" ? " is failing" : " is no longer failing"}
+        {" began to fail"}
       </Line>
     )
   }

@@ -6,7 +6,7 @@ import { Card, type Column, type Row } from "./table.tsx"
 import { list, plain, when } from "./words.ts"
 
 const lastRunOf = ({ hasFailed, isStored, last }: Schedule, { failure }: Job, now: number): string => {
-  if (hasFailed || failure?.due !== undefined) return "last run failed"
+  if (hasFailed || failure?.isOfRun) return "last run failed"
   if (!isStored) return "last run not stored"
   // Without `lastRun`, a new leader doesn't know when the previous one ran the schedule.
   return last === undefined ? "none known" : when(last, now)
@@ -17,16 +17,18 @@ const nextRunOf = ({ next, since, state }: Schedule, now: number): string | unde
   return `${state === "running" ? "running" : "reading lastRun"} since ${when(since, now)}`
 }
 
-const failureOf = ({ at }: NonNullable<Job["failure"]>, now: number): string =>
-  at === undefined ? "unknown" : when(at, now)
+const lastErrorOf = ({ failedAt, failure }: Job, now: number): string => {
+  if (failedAt !== undefined) return when(failedAt, now)
+  return failure === undefined ? none : "unknown"
+}
 
 /** Shows the leader of each job, and the progress of each schedule. A job that is failing, or has no leader or several, is marked. */
 export const Jobs = (): VNode => {
   const { known, label } = useShown()
   const hasSchedules = [...known.jobs.values()].some(({ schedule }) => schedule !== undefined)
-  const hasFailures = [...known.jobs.values()].some(({ failure }) => failure !== undefined)
+  const hasFailures = [...known.jobs.values()].some((job) => lastErrorOf(job, known.at) !== none)
   const rows = [...known.jobs].map(([name, job]): Row => {
-    const { candidates, departure, failure, leaderless, leaders, schedule, unknown = [] } = job
+    const { candidates, departure, failure, leaderless, leaders, leaderSince, schedule, unknown = [] } = job
     const [leader, second] = leaders
     const isNotice = departure !== undefined && leaderless === undefined
     const cells = (
@@ -40,9 +42,10 @@ export const Jobs = (): VNode => {
           {leader === undefined && (unknown.length > 0 ? "unknown" : "none")}
           {leader !== undefined && second === undefined && <Name kind="node" name={leader} />}
           {second !== undefined && <Sentence parts={[...list(leaders), " at the same time"]} />}
+          {leaderSince !== undefined && <small>{` seen since ${when(leaderSince, known.at)}`}</small>}
         </td>
         <Cell value={String(leaders.length + candidates.length + unknown.length)} />
-        {hasFailures && <Cell value={failure ? failureOf(failure, known.at) : none} alarm={failure !== undefined} />}
+        {hasFailures && <Cell value={lastErrorOf(job, known.at)} alarm={failure !== undefined} />}
         {hasSchedules && (
           <>
             <Cell value={schedule ? lastRunOf(schedule, job, known.at) : none} alarm={schedule?.isStored === false} />

@@ -230,13 +230,22 @@ const unaskedProblems = ({ nodes, views }: Known, silent: ReadonlyMap<string, nu
   return [{ key: "unasked", nodes: names, isBad: false, what, why, ...remedyOf(view) }]
 }
 
-/** Says when the last candidate of a job has left. No node knows whether the job was meant to go with it. */
-const departureOf = (name: string, { at, node }: NonNullable<Job["departure"]>, now: number): Problem => ({
+/**
+ * Says that the last candidate of a job has left. No node knows whether the job was meant to go with it. The time is that at which
+ * the node withdrew, which can be well before it left.
+ */
+const departureOf = (name: string, { node, since }: NonNullable<Job["departure"]>, now: number): Problem => ({
   key: `job ${name}`,
   isBad: false,
   nodes: [node],
   headline: ["The job ", { text: name }, " has no candidate"],
-  what: ["The last candidate for the job ", { text: name }, ", ", { name: node }, `, left at ${when(at, now)}`]
+  what: [
+    "No node has run the job ",
+    { text: name },
+    ` since ${when(since, now)}, and its last candidate, `,
+    { name: node },
+    ", has left"
+  ]
 })
 
 /** The jobs whose last candidate has only just left. */
@@ -276,13 +285,26 @@ const jobProblems = ({ at, jobs }: Known): ReadonlyArray<Problem> =>
     })
     .toSorted((a, b) => Number(b.isBad) - Number(a.isBad))
 
-/** The jobs that are failing, although the figures, which are sent less often, don't say so yet. */
-const failureProblems = ({ figures, jobs }: Known): ReadonlyArray<Problem> =>
+const failureProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
   [...jobs].flatMap(([name, { failure }]): ReadonlyArray<Problem> => {
-    if (failure === undefined || troubleOf(figures, `job.${name}`) !== undefined) return []
-    const what = [{ text: name }, " is failing on ", { name: failure.node }]
-    return [{ key: `failingJob ${name}`, nodes: [failure.node], isBad: false, headline: what, what }]
+    if (failure === undefined) return []
+    const { detail: what, fix, headline, nodes } = failure
+    return [{ key: `failingJob ${name}`, nodes, isBad: false, headline, what, remedy: [fix] }]
   })
+
+/** The sources of the page's own discovery that are failing. While nodes are visible, they lead the page to the others. */
+const sourceProblems = ({ failingSources, nodes }: Known): ReadonlyArray<Problem> =>
+  failingSources.map(({ remedy, since, source, why }) => ({
+    key: `source ${source}`,
+    nodes: [],
+    isBad: false,
+    ...(nodes.size > 0 && { isNotice: true }),
+    headline: ["This page's discovery is failing"],
+    what: ["This page may miss nodes, because its discovery source ", { text: source }, " is failing"],
+    why: `${why}.`,
+    ...remedyOf({ remedy }),
+    since
+  }))
 
 const haveAllLeft = ({ absent, nodes }: Known): boolean => {
   const former = [...absent.values()].filter(({ was }) => was !== "never")
@@ -447,12 +469,14 @@ export const judge = (known: Known): Judgement => {
   const troubles = troubleProblems(
     known.figures.troubles.filter(({ kind, name }) => kind !== "overdue" || !silent.has(name))
   )
+  const sources = sourceProblems(known)
   const problems: ReadonlyArray<Problem> = [
     ...(haveAllLeft(known) ? [emptyCluster] : []),
     ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups, isComplete })] : []),
     ...absences.filter(({ isBad }) => isBad),
     ...pairs,
     ...lostProblems(lost),
+    ...sources.filter(({ isNotice }) => !isNotice),
     ...silentProblems(silent, names.length - 1),
     ...rivalProblems(known),
     ...jobProblems(known),
@@ -469,7 +493,8 @@ export const judge = (known: Known): Judgement => {
   const membership = verdictOf(known, found, absent)
   const headline = level === "none" && isKnown ? pending : problems[0]?.headline
   const [verdict, aside] = headline === undefined ? [membership, []] : [headline, isKnown ? membership : []]
-  return { ...found, level, problems, notices: noticesOf(known), verdict, aside, versions: versionsOf(known) }
+  const notices = [...noticesOf(known), ...sources.filter(({ isNotice }) => isNotice)]
+  return { ...found, level, problems, notices, verdict, aside, versions: versionsOf(known) }
 }
 
 /** The state of a node in a word or two. */

@@ -1,6 +1,7 @@
 import type {
   Absent,
   Difference,
+  FailingSource,
   Figures,
   Gap,
   Happening,
@@ -29,6 +30,7 @@ export interface Known {
   watchedSince: number
   isSettled: boolean
   isSearching: boolean
+  failingSources: ReadonlyArray<FailingSource>
   readonly nodes: Map<string, Node>
   readonly views: Map<string, View>
   readonly absent: Map<string, Absent>
@@ -49,6 +51,7 @@ export const unknown = (): Known => ({
   watchedSince: 0,
   isSettled: false,
   isSearching: false,
+  failingSources: [],
   nodes: new Map(),
   views: new Map(),
   absent: new Map(),
@@ -103,6 +106,7 @@ export const apply = (known: Known, update: Update): void => {
   known.watchedSince = update.watchedSince ?? known.watchedSince
   known.isSettled = update.isSettled ?? known.isSettled
   known.isSearching = update.isSearching ?? known.isSearching
+  known.failingSources = update.failingSources ?? known.failingSources
   change(known.nodes, update.nodes)
   change(known.views, update.views)
   change(known.absent, update.absent)

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import type { ClusterEvent } from "@gc/core/ClusterEvent"
+import { DiscoveryError, LookupTimeout } from "@gc/core/Discovery"
 import type { Member } from "@gc/core/Member"
 import type { Activity } from "@gc/core/Observer"
 import * as NodeName from "@gc/core/NodeName"
@@ -503,7 +504,7 @@ describe("a job", () => {
       overview.state(0)
     }
     set({ "oldest.outbox": `1 ${role}` })
-    return { overview, end: () => set({}), jobAt: (at: number) => overview.state(at).state.jobs["outbox"] }
+    return { overview, set, end: () => set({}), jobAt: (at: number) => overview.state(at).state.jobs["outbox"] }
   }
 
   it("stays without a leader from the crash of its last candidate until that node is back", () => {
@@ -520,7 +521,7 @@ describe("a job", () => {
     end()
     overview.onLinkEnd("b@b", true, 1_000)
     overview.onEvent("a@a", { _tag: "Left", member: member("b") }, 1_000)
-    const departure = { node: "b@b", at: 0, expiresAt: 3_600_000 }
+    const departure = { node: "b@b", since: 0, expiresAt: 3_600_000 }
     for (const at of [1_000, 59_000]) assert.deepStrictEqual(jobAt(at), { leaders: [], candidates: [], departure })
     assert.deepStrictEqual(jobAt(61_000)?.leaderless?.lost, ["b@b"])
   })
@@ -547,13 +548,89 @@ describe("a job", () => {
     const { end, jobAt, overview } = withJob()
     overview.onActivity(member("b"), { ...report, failingJobs: ["outbox"], jobFailures: [{ name: "outbox", at: 7 }] })
     end()
-    assert.deepStrictEqual(jobAt(1_000), { leaders: [], candidates: ["b@b"], failure: { node: "b@b", at: 7 } })
+    const { candidates, failedAt, failure } = jobAt(1_000)!
+    assert.deepStrictEqual([candidates, failedAt, failure?.nodes], [["b@b"], 7, ["b@b"]])
+  })
+
+  it("is failing for a minute although no node reports that any more, and then only has its last error", () => {
+    const { jobAt, overview } = withJob()
+    overview.onActivity(member("a"), { ...report, failingJobs: ["outbox"], jobFailures: [{ name: "outbox", at: 7 }] })
+    jobAt(1_000)
+    overview.onLinkEnd("a@a", true, 2_000)
+    assert.deepStrictEqual(jobAt(60_006)?.failure?.nodes, ["a@a"])
+    assert.deepStrictEqual(jobAt(60_007), { leaders: ["b@b"], candidates: [], failedAt: 7, leaderSince: 0 })
+  })
+
+  describe("that is a schedule whose failed run the members have forgotten", () => {
+    const [due, day] = [1_000, 86_400_000]
+    const progress = { name: "outbox", leader: "b@b", cron: "", timeZone: "", state: "waiting", since: 0 } as const
+    const forgotten = (isStored: boolean) => {
+      const { jobAt, overview, set } = withJob()
+      const runs = { "oldest.outbox": "1 runs" }
+      set({ ...runs, "gc.lost": JSON.stringify([["outbox", 1_500, "failed", "b@b", due, null]]) })
+      overview.onSchedules([{ ...progress, last: due, hasFailed: true, isStored }])
+      assert.isDefined(jobAt(2_000)?.failure)
+      set(runs)
+      const isFailingAfter = (last?: number) => {
+        overview.onSchedules([{ ...progress, isStored: true, ...(last !== undefined && { last }) }])
+        return jobAt(day)?.failure !== undefined
+      }
+      return { isFailingAfter, jobAt, overview }
+    }
+
+    it("is failing until its leader has repeated that run", () => {
+      const { isFailingAfter } = forgotten(false)
+      assert.deepStrictEqual([undefined, due - day, due, undefined].map(isFailingAfter), [true, true, false, false])
+    })
+
+    it("needs a later run if the failed one had stored its time", () => {
+      assert.deepStrictEqual([due, due + 1].map(forgotten(true).isFailingAfter), [true, false])
+    })
+
+    it("isn't failing after a time without observation, in which a run may have succeeded", () => {
+      const { isFailingAfter, overview } = forgotten(false)
+      overview.onWatch(3_000)
+      overview.onEvent("b@b", up("b", 1, { metadata: { "oldest.outbox": "1 runs" } }), 3_000)
+      overview.onEvent("b@b", { _tag: "Synced" }, 3_000)
+      assert.isFalse(isFailingAfter())
+    })
+
+    it("isn't failing any more once it has run all the time for a minute", () => {
+      const { jobAt, overview } = forgotten(false)
+      overview.onSchedules([])
+      assert.deepStrictEqual([jobAt(59_000)?.failure?.isOfRun, jobAt(62_000)?.failure], [true, undefined])
+    })
   })
 
   it("lacks a leader if its candidates haven't started it for a minute", () => {
     const { jobAt } = withJob("idle")
     assert.deepStrictEqual([jobAt(59_999)?.leaderless, jobAt(60_000)?.leaderless], [undefined, { since: 0, lost: [] }])
   })
+})
+
+describe("a failing source of the server's own discovery", () => {
+  const error = new DiscoveryError({ source: "dns", reason: new LookupTimeout({ millis: 5_000 }) })
+  const failed = { _tag: "Unknown", source: "dns", error } as const
+  const countAt = (overview: Overview) => (at: number) => overview.state(at).state.failingSources.length
+
+  it("is shown once the search for nodes is over", () => {
+    const overview = new Overview()
+    overview.onLookupFailed(failed, 0)
+    assert.deepStrictEqual([9_999, 10_000].map(countAt(overview)), [0, 1])
+  })
+
+  it.each([failed, { ...failed, partial: [] }])(
+    "is only shown beside nodes after 30 seconds without a success",
+    (lookup) => {
+      const overview = meshOf("a")
+      overview.onLookupFailed(lookup, 0)
+      overview.onListed("dns", [])
+      for (const at of [20_000, 40_000]) overview.onLookupFailed(lookup, at)
+      assert.deepStrictEqual([49_999, 50_000].map(countAt(overview)), [0, 1])
+      overview.onListed("dns", [])
+      assert.strictEqual(countAt(overview)(50_000), 0)
+    }
+  )
 })
 
 describe("a crashed node that discovery doesn't list", () => {

@@ -21,6 +21,9 @@ if (work.drains) {
 if (work.failingJob) {
   void cluster.leader(work.failingJob).run(() => new Promise((resolve) => setTimeout(resolve, 200)).then(fail))
 }
+if (work.stuckJob) {
+  void cluster.leader(work.stuckJob).run(() => once(process, "SIGUSR2").then(fail))
+}
 if (work.failingSchedule) {
   // The run of this year is overdue, and the next one is far away.
   const lastRun = () => Date.UTC(new Date().getUTCFullYear() - 1)

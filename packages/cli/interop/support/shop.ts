@@ -16,6 +16,8 @@ interface Work {
   /** Whether it withdraws from its job at SIGTERM, and only exits a second later. */
   readonly drains?: boolean
   readonly failingJob?: string
+  /** A job that runs until it fails at SIGUSR2. */
+  readonly stuckJob?: string
   readonly failingSchedule?: string
   /** A schedule whose first run succeeds at SIGUSR2. */
   readonly schedule?: string

@@ -77,7 +77,7 @@ const nameOf = (problem: Rates.Problem): string => {
  * Describes a problem in the same words as `gcluster stats`. Each text that comes from a node is first replaced with a
  * numbered placeholder, so that the page can render it separately from gc's own words.
  */
-const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | "fix"> => {
+export const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | "fix"> => {
   const marked: Array<Part> = []
   const mark = (part: Part) => `\n${marked.push(part) - 1}\n`
   const markText = (text: string): string => text && mark({ text })
@@ -138,8 +138,10 @@ export class Activities {
     const covered = new Set(measured.nodes.flatMap(({ name, period = 0 }) => (period >= minBusyPeriod ? name : [])))
     this.#covered = new Set(members.filter(({ name }) => covered.has(name)).map(({ instance }) => instance))
     const latest = this.#latest(members, at)
-    // The page finds missing links by comparing the members of all nodes.
-    const problems = measured.problems.filter(({ kind }) => kind !== "unlinked").slice(0, maxRows)
+    // The page finds missing links by comparing the members of all nodes, and `Jobs` knows more about the failures of jobs.
+    const problems = measured.problems
+      .filter(({ kind }) => kind !== "unlinked" && kind !== "failingJob")
+      .slice(0, maxRows)
     this.#since = new Map(problems.map(nameOf).map((name) => [name, this.#since.get(name) ?? at]))
     const bounded = <Row extends { readonly name: string }>(rows: ReadonlyArray<Row>) =>
       rows.filter(({ name }, index) => index < maxRows || this.#since.has(name))

@@ -32,7 +32,7 @@ export const changes = (before: State, now: State, at: number): Update | undefin
     if (found !== undefined) parts[part] = found
   }
   for (const part of ["isSettled", "isSearching"] as const) if (before[part] !== now[part]) parts[part] = now[part]
-  for (const part of ["checking", "starts", "gaps"] as const) {
+  for (const part of ["failingSources", "checking", "starts", "gaps"] as const) {
     if (!isSame(before[part], now[part])) parts[part] = now[part]
   }
   const happened = changedEvents(before.happened, now.happened)

@@ -1,6 +1,5 @@
 import type { Member } from "@gc/core/Member"
 import type { JobStatus } from "@gc/core/Observer"
-import type { Expires } from "./reports.ts"
 import type { Gap, Happening, Job, Kind, Start } from "./update.ts"
 
 /** A change of a node, and the nodes that reported it. */
@@ -68,10 +67,8 @@ export class Incidents {
   readonly #starts = new Map<string, { readonly name: string; readonly at: number }>()
   /** Whether each job is running, and its latest sole leader, which is remembered while it has none or several. */
   #jobs: ReadonlyMap<string, { readonly isRunning: boolean; readonly latest: string | undefined }> | undefined
-  /** The jobs that an event has called failing, and since when each of them has no longer seemed to be. */
-  readonly #failing = new Map<string, number | undefined>()
-  /** For those that are schedules, the time at which the failed run was due. */
-  readonly #failedRuns = new Map<string, number>()
+  /** The jobs that are failing. */
+  #failing: ReadonlySet<string> = new Set()
 
   /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
   add(
@@ -163,35 +160,23 @@ export class Incidents {
     if (oldest !== undefined && this.#starts.size > maxStarts) this.#starts.delete(oldest)
   }
 
-  /** Adds an event for each job that begins to fail, and for each that works again. Call it before `onJobs`. */
-  onFailures(jobs: Readonly<Record<string, Job>>, at: number, expires: Expires): void {
-    for (const [job, { failure }] of Object.entries(jobs)) {
-      if (failure === undefined) continue
-      if (!this.#failing.has(job)) this.#addFailure(job, failure, at)
-      this.#failing.set(job, undefined)
-      if (failure.due !== undefined) this.#failedRuns.set(job, failure.due)
+  /** Adds an event for each job that begins to fail. Call it before `onJobs`. */
+  onFailures(jobs: Readonly<Record<string, Job>>, at: number): void {
+    const failing = Object.entries(jobs).filter(([, { failure }]) => failure !== undefined)
+    for (const [job, { failedAt = at, failure }] of failing) {
+      if (!this.#failing.has(job)) this.#addFailure(job, failure?.nodes[0] ?? "", failedAt, at)
     }
-    for (const [job, since = at] of this.#failing) {
-      const { failure, leaders = [], schedule } = jobs[job] ?? {}
-      const [name] = leaders
-      if (failure !== undefined) continue
-      // A failure is briefly in no report when its node goes away, and says nothing new while nobody runs the job.
-      // The members also forget a failed run if they all restart, so a schedule has to report a run since.
-      const hasRun = (schedule?.last ?? 0) >= (this.#failedRuns.get(job) ?? 0)
-      this.#failing.set(job, (name === undefined || !hasRun) && job in jobs ? undefined : since)
-      if (this.#failing.get(job) === undefined || !expires(since + failureDelay)) continue
-      this.#failing.delete(job)
-      this.#failedRuns.delete(job)
-      if (name !== undefined) this.#push({ ...ofJob("working", name, since), handover: { job } })
-    }
+    this.#failing = new Set(failing.map(([job]) => job))
   }
 
   /** The attempts that have failed before the first report looked like new leaders, so this event replaces theirs. */
-  #addFailure(job: string, failure: NonNullable<Job["failure"]>, at: number): void {
+  #addFailure(job: string, node: string, failedAt: number, at: number): void {
+    // The members report the same failure again after a time without observation, or when a schedule gets a candidate again.
+    if (this.#list.some((each) => each.kind === "failing" && each.handover?.job === job && each.at >= failedAt)) return
     const isAttempt = (each: Incident) =>
       each.mayBeRetry === true && each.handover?.job === job && at - each.at <= failureDelay
     const [first, ...others] = this.#list.filter(isAttempt)
-    const incident = { ...ofJob("failing", failure.node, Math.min(at, failure.at ?? at)), handover: { job } }
+    const incident = { ...ofJob("failing", node, Math.min(at, failedAt)), handover: { job } }
     if (first === undefined) return this.#push(incident)
     this.#list = this.#list
       .filter((each) => !others.includes(each))

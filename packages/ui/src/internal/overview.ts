@@ -11,7 +11,7 @@
 import * as Address from "@gc/core/Address"
 import type { Diagnosis, PeerStatus } from "@gc/core/Cluster"
 import type { ClusterEvent, DownReason } from "@gc/core/ClusterEvent"
-import type { DiscoveryError } from "@gc/core/Discovery"
+import type { Unknown } from "@gc/core/Discovery"
 import type { Member } from "@gc/core/Member"
 import { type Activity, type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
@@ -19,6 +19,7 @@ import * as OwnEntries from "@gc/core/unstable/OwnEntries"
 import { type FormerMember, FormerMembers } from "./formerMembers.ts"
 import { Incidents } from "./incidents.ts"
 import { Jobs } from "./jobs.ts"
+import { FailedLookups } from "./lookups.ts"
 import { Processes } from "./processes.ts"
 import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
 import { type Expires, type Report, Reports, settleTime } from "./reports.ts"
@@ -134,7 +135,7 @@ export class Overview {
   readonly #jobs = new Jobs()
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
-  #schedules: ReadonlyArray<ScheduleStatus> = []
+  readonly #lookups = new FailedLookups()
   #present: ReadonlyMap<string, Member> = new Map()
   /** The time of the last call of `state`. */
   #at: number | undefined
@@ -152,7 +153,7 @@ export class Overview {
     this.#incidents.onGap(this.#at, at)
     this.#isAfterGap = true
     this.#reports = new Reports()
-    this.#schedules = []
+    this.#lookups.clear()
     this.#jobs.forgetReports()
     for (const each of [this.#closed, this.#listed, this.#aliases, this.#missedBy, this.#rejected]) each.clear()
     for (const [key, gone] of this.#gone) {
@@ -174,14 +175,22 @@ export class Overview {
 
   /** Handles a lookup: the source lists these peers now. */
   onListed(source: string, peers: ReadonlyArray<Peer.Peer>): void {
+    this.#list(source, peers)
+    this.#lookups.onSuccess(source)
+  }
+
+  #list(source: string, peers: ReadonlyArray<Peer.Peer>): void {
     if (peers.length > 0) this.#listed.delete("program")
     this.#listed.set(source, peers)
     this.#rejected.delete(source)
   }
 
   /** Handles a failed lookup. If the source has rejected a node, that is shown until its next list of peers. */
-  onLookupFailed({ code, reason, source }: DiscoveryError, since: number): void {
-    if (code !== "wrong_cookie" && code !== "wrong_clock") return
+  onLookupFailed({ error, partial }: Unknown, since: number): void {
+    const { code, reason, source } = error
+    if (partial !== undefined) this.#list(source, partial)
+    if (code !== "wrong_cookie" && code !== "wrong_clock") return this.#lookups.onFailure(error, since)
+    this.#lookups.onSuccess(source)
     const cause = { ...causeOf(code), why: `${reason.message}.` }
     this.#rejected.set(source, { was: "never", since, ...cause, sources: [source], addresses: [] })
   }
@@ -429,7 +438,7 @@ export class Overview {
 
   /** Handles what the leaders have reported about their schedules. */
   onSchedules(schedules: ReadonlyArray<ScheduleStatus>): void {
-    this.#schedules = schedules
+    this.#jobs.onSchedules(schedules)
   }
 
   /** Handles the diagnosis of a missing peer. */
@@ -581,13 +590,10 @@ export class Overview {
     const jobs = record(
       this.#jobs
         .current(found, this.#reports.silent(found), (name) => this.#gone.get(name)?.was, at, expires)
-        .map(([name, { leaderless, ...job }]) => {
-          const schedule = this.#schedules.find((each) => each.name === name && job.leaders.includes(each.leader))
-          return [name, { ...job, ...(leaderless && !isStale && { leaderless }), ...(schedule && { schedule }) }]
-        })
+        .map(([name, { leaderless, ...job }]) => [name, { ...job, ...(leaderless && !isStale && { leaderless }) }])
     )
     const isStaying = (name: string) => found.has(name) && found.get(name)?.state !== "stopping"
-    this.#incidents.onFailures(jobs, at, expires)
+    this.#incidents.onFailures(jobs, at)
     this.#incidents.onJobs(found.size > 0 ? jobsOf([...found.values()]) : undefined, at, isStaying)
     const unsure = Object.values(jobs).flatMap(({ unknown = [] }) => unknown.filter((name) => found.has(name)))
     const checking = [...this.#checking(absent, expires), ...unsure]
@@ -597,7 +603,7 @@ export class Overview {
       ...[...happened, ...starts].flatMap((line) => line.nodes),
       ...happened.map(({ from }) => from),
       ...Object.values(jobs).flatMap(({ departure, failure, leaderless }) => [
-        failure?.node,
+        ...(failure?.nodes ?? []),
         departure?.node,
         ...(leaderless?.lost ?? [])
       ])
@@ -606,8 +612,21 @@ export class Overview {
     const processes = record(this.#processes.current(found, listed, (name) => mentioned.has(name)))
     const gaps = this.#incidents.gaps()
     const isSearching = found.size === 0 && !expires(this.#watchedSince + searchTime)
+    const failingSources = this.#lookups.current(found.size === 0 && !isSearching, expires)
     return {
-      state: { isSearching, nodes, views: seen, absent, checking, jobs, happened, starts, gaps, processes },
+      state: {
+        isSearching,
+        failingSources,
+        nodes,
+        views: seen,
+        absent,
+        checking,
+        jobs,
+        happened,
+        starts,
+        gaps,
+        processes
+      },
       until
     }
   }

@@ -84,7 +84,7 @@ export interface Happening {
   readonly by: number
   /** The number of members at that time. */
   readonly among: number
-  /** The job that is failing, works again or has a new leader, and its previous leader if that is known. */
+  /** The job that has begun to fail or has a new leader, and its previous leader if that is known. */
   readonly job?: string
   readonly from?: string
 }
@@ -119,7 +119,6 @@ export type Kind =
   | "name_conflict"
   | "leader"
   | "failing"
-  | "working"
 
 /** A job that runs on one member at a time. */
 export interface Job {
@@ -131,15 +130,14 @@ export interface Job {
   readonly unknown?: ReadonlyArray<string>
   /** Set if it is a problem that the job has no leader. If no candidate remains, `lost` contains the last one. */
   readonly leaderless?: { readonly since: number; readonly lost: ReadonlyArray<string> }
-  /** Set if its last candidate has left gracefully, with the time by which the members forget the job. */
-  readonly departure?: { readonly node: string; readonly at: number; readonly expiresAt: number }
-  /** Set if the job is failing, with the node and the time of its last error. A report of very many jobs can lack the time. */
-  readonly failure?: {
-    readonly node: string
-    readonly at?: number
-    /** The time at which the run was due, if a run of a schedule has failed. */
-    readonly due?: number
-  }
+  /** Set if its last candidate has left gracefully, with the time since which nobody has run the job, and by which the members forget it. */
+  readonly departure?: { readonly node: string; readonly since: number; readonly expiresAt: number }
+  /** Set while a failure of the job is a problem. `isOfRun` means that a run of a schedule has failed. */
+  readonly failure?: Pick<Trouble, "nodes" | "headline" | "detail" | "fix"> & { readonly isOfRun?: true }
+  /** The time of the last error that the server has seen, however old. A report of very many jobs can lack it. */
+  readonly failedAt?: number
+  /** Since when the server has seen the sole leader of a job that has had an error. */
+  readonly leaderSince?: number
   /** Set if the job is a schedule, and its leader has reported it. */
   readonly schedule?: Schedule
 }
@@ -276,12 +274,21 @@ export interface Breakdown {
   readonly names: ReadonlyArray<string>
 }
 
+/** A source of the server's own discovery whose lookups are failing. */
+export interface FailingSource {
+  readonly source: string
+  readonly since: number
+  readonly why: string
+  readonly remedy: string
+}
+
 /** The state that the page shows. */
 export interface State {
   /** Whether the server has watched the members for long enough to know their problems. */
   readonly isSettled: boolean
   /** Whether the server has only just begun to watch, so that it means nothing if it has found no node. */
   readonly isSearching: boolean
+  readonly failingSources: ReadonlyArray<FailingSource>
   readonly nodes: Readonly<Record<string, Node>>
   readonly views: Readonly<Record<string, View>>
   /** By name, or by `host:port` if the name is unknown. */
@@ -360,6 +367,7 @@ export interface Update {
   readonly watchedSince?: number
   readonly isSettled?: boolean
   readonly isSearching?: boolean
+  readonly failingSources?: ReadonlyArray<FailingSource>
   readonly nodes?: Changes<Node>
   readonly views?: Changes<View>
   readonly absent?: Changes<Absent>

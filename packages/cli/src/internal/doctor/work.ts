@@ -27,13 +27,13 @@ const warn = (about: string, reason: string, detail: string, remedy: string): Fi
 const checkLeader = ({ leaderless, name }: JobStatus): ReadonlyArray<Finding> => {
   if (leaderless === undefined) return []
   const { expiresAt, isOverdue, lastCandidate, since } = leaderless
+  const text = `the job has had no leader since ${secondOf(since)}`
   if (lastCandidate !== undefined && expiresAt !== undefined) {
-    const detail = `the job's last candidate, ${lastCandidate}, left at ${secondOf(since)}`
+    const detail = `${text}, and its last candidate, ${lastCandidate}, has left`
     return [
       isOverdue ? warn(name, "job_leaderless", detail, adviceAfterLeaving(expiresAt)) : Findings.ok(step, name, detail)
     ]
   }
-  const text = `the job has had no leader since ${secondOf(since)}`
   if (lastCandidate !== undefined) {
     const remedy = "start a node that is a candidate for this job"
     return [warn(name, "job_leaderless", `${text}, because its last candidate, ${lastCandidate}, is gone`, remedy)]

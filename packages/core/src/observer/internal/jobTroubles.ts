@@ -38,7 +38,8 @@ export const withTroubles = (
     ...readFailedRuns(metadata)
   ])) {
     const job = jobs.get(name)
-    if (job === undefined || at < (job.failure?.at ?? 0)) continue
+    // A deploy may have removed or renamed a job whose last candidate has left, and no run could then end its failure.
+    if (job === undefined || job.leaderless?.expiresAt !== undefined || at < (job.failure?.at ?? 0)) continue
     const next = members.find((member) => member.name === (job.leaders[0] ?? job.waiting[0]))
     const current = next === undefined ? failed : (next.appVersion ?? "")
     jobs.set(name, { ...job, failure: { node, at, due, ...(current !== failed && { versions: { failed, current } }) } })

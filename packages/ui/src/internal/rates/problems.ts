@@ -13,7 +13,7 @@
  *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
  */
 import type { Member } from "@gc/core/Member"
-import { type JobStatus, jobsOf } from "@gc/core/Observer"
+import { type JobReport, type JobStatus, jobsOf } from "@gc/core/Observer"
 import { entityCalls } from "@gc/core/unstable/Calls"
 import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
@@ -232,20 +232,30 @@ const failingCacheOf = (
   return failures === undefined ? [] : [{ kind: "failingCache", name, period, failures, nodes }]
 }
 
+/** Returns the problem of a failing job. `reports` has the latest report of each member, by its name. */
+export const failingJobOf = (
+  name: string,
+  { node, versions }: NonNullable<JobStatus["failure"]>,
+  reports: ReadonlyMap<string, JobReport>,
+  period = 0
+): FailingJob => {
+  const nodes = [...reports].flatMap(([by, { failingJobs }]) => (failingJobs.includes(name) ? [by] : []))
+  // A new leader reports the failed run of a schedule too, but the error is in the log of the previous one.
+  return {
+    kind: "failingJob",
+    name,
+    period,
+    nodes: nodes.includes(node) ? nodes : [node],
+    ...(versions && { versions })
+  }
+}
+
 const failingJobsOf = (samples: ReadonlyArray<Sample>, period: number): ReadonlyArray<FailingJob> => {
   const reports = new Map(samples.flatMap(({ last, member }) => (last === undefined ? [] : [[member.name, last]])))
   const members = samples.map(({ member }) => member as Member)
-  return jobsOf(members, reports).flatMap(({ failure, name }): ReadonlyArray<FailingJob> => {
-    if (failure === undefined) return []
-    const nodes: ReadonlyArray<string> = [...reports].flatMap(([node, report]) =>
-      report.failingJobs.includes(name) ? [node] : []
-    )
-    // A new leader reports the failed run of a schedule too, but the error is in the log of the previous one.
-    const { node, versions } = failure
-    return [
-      { kind: "failingJob", name, period, nodes: nodes.includes(node) ? nodes : [node], ...(versions && { versions }) }
-    ]
-  })
+  return jobsOf(members, reports).flatMap(({ failure, name }) =>
+    failure === undefined ? [] : failingJobOf(name, failure, reports, period)
+  )
 }
 
 const pausedOn = ({ last, member }: Sample, period: number): ReadonlyArray<Paused> =>
