@@ -335,4 +335,18 @@ describe("the page", () => {
     await titled(page, "All 4 nodes are up and see each other")
     expect(await page.locator("#lost").isHidden()).toBe(true)
   })
+
+  it("keeps a leader's long name readable beside a long version, and apart from the name of its job on a phone", async () => {
+    const leader = `orders-production-europe-${podOf(1)}`
+    const jobs = { importer: { leaders: [leader], candidates: [], failedAt: 1, leaderSince: 2 } }
+    const nodes = { [leader]: node(1, { version: "2027.01.08-1a2b3c4" }) }
+    feed.send({ ...healthy(0), nodes, views: { [leader]: { differs: {} } }, jobs })
+    const page = await open(browser, feed.url)
+    await expectApart(page, "#nodes", "button.name, .tag")
+    const [name] = await boxesOf(page, names)
+    expect(name!.right - name!.left).toBeGreaterThan(180)
+    await usePhone(page)
+    await expectApart(page, "#jobs", "td:not(.none)")
+    await expectUsable(page)
+  })
 })
