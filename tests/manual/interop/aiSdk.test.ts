@@ -1,5 +1,6 @@
 /** Runs src/pubsub/resumable-stream.mjs in three servers of Next.js behind the manual's nginx, with the AI SDK's own client. */
 import { assert, it } from "@effect/vitest"
+import type { Child } from "@gc/harness/Child"
 import { folder } from "@gc/harness/start"
 import { eventually, until } from "@gc/harness/until"
 import { Effect, Fiber } from "effect"
@@ -86,7 +87,7 @@ const startChats = Effect.gen(function* () {
       }
     }
   }
-  return { ...site, ask }
+  return { ...site, ask, chats }
 })
 
 type Site = Effect.Success<typeof startChats>
@@ -124,13 +125,36 @@ const beginAnswers = async ({ ask, port }: Site, stopping: number, other: number
   }
 }
 
+const jsonAt = (port: number, path: string): Promise<unknown> =>
+  fetch(`http://127.0.0.1:${port}${path}`).then((response) => response.json())
+
+/** Stops a server that has no requests, but a call and a scheduled run. They have to finish, and another server's cache to stay warm. */
+const stopDuringWork = async ({ chats }: Site, child: Child, stopping: number, other: number): Promise<void> => {
+  const files = ["call", "run"].map((name) => join(chats, `${stopping}.${name}`))
+  const price = () => jsonAt(other, "/price")
+  const hasMembers = (count: number) => async () => (await jsonAt(other, "/members")) === count
+  await eventually("the servers have met", hasMembers(3), patiently)
+  const answer = jsonAt(other, `/export/${stopping}`)
+  await eventually("the call and the run have begun", () => files.every(existsSync), patiently)
+  let warm: unknown
+  await eventually("the cache is warm", async () => (warm = await price()) === (await price()), patiently)
+
+  child.signal("SIGTERM")
+  assert.strictEqual((await child.endWithin(60_000)).code, 143)
+  const ends = [await answer, ...files.map((file) => readFileSync(file, "utf8"))]
+  assert.deepStrictEqual(ends, ["finished", "finished", "finished"])
+  await eventually("the server has left", hasMembers(2), patiently)
+  await eventually("the cache still has its value", async () => (await price()) === warm, patiently)
+  for (const file of files) rmSync(file)
+}
+
 it("the recipe names the versions of the AI SDK and Next.js that this test runs", () => {
   const { ai, next } = JSON.parse(readFileSync(join(root, "scripts/tools/nextjs/package.json"), "utf8")).devDependencies
   assert.include(readFileSync(join(root, recipe), "utf8"), `the AI SDK ${ai} and Next.js ${next}`)
 })
 
 it.live(
-  "the AI SDK on Next.js resumes whole answers through two rolling deploys and a long silence, and gets errors after a kill",
+  "Next.js finishes its node's work at a stop, and the AI SDK resumes whole answers through two rolling deploys and a long silence, and gets errors after a kill",
   () =>
     Effect.gen(function* () {
       const site = yield* startChats
@@ -151,6 +175,9 @@ it.live(
         servers[index] = yield* startServer(stopping)
         return stderr
       })
+
+      yield* Effect.promise(() => stopDuringWork(site, servers[0]!.child, ports[0]!, ports[1]!))
+      servers[0] = yield* startServer(ports[0]!)
 
       let isOver = false
       yield* Effect.addFinalizer(() => Effect.sync(() => (isOver = true)))

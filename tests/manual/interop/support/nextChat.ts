@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { codeOf, root } from "@gc/harness/markdown"
+import { assert } from "vitest"
 import type { App } from "./behindNginx.ts"
 
 export const recipe = "docs/recipes/resumable-streams.md"
@@ -33,11 +34,17 @@ interface Client {
   readonly openChat: (id: string, options: { readonly api: string; readonly fetch: typeof fetch }) => Chat
 }
 
-const shown = (text: string): string => codeOf(recipe, "js").find((code) => code.includes(text)) ?? ""
+const shown = (text: string, page = recipe): string => codeOf(page, "js").find((code) => code.includes(text)) ?? ""
+
+/** The guide's `register()`, with the recipe's line and the app's other work below the line that joins. */
+const instrumentation = shown("function register(", "docs/guides/frameworks.md").replace(
+  /^.*await join\(\).*\n/m,
+  (line) => `${line}${shown('registry("resumable-streams")')}\nawait (await import("./util/work.js")).start(cluster)\n`
+)
 
 const files: Readonly<Record<string, string>> = {
   "resumable-stream.mjs": readFileSync(join(root, "apps/examples/src/pubsub/resumable-stream.mjs"), "utf8"),
-  "instrumentation.js": shown("function register("),
+  "instrumentation.js": instrumentation,
   "app/api/chat/[id]/stream/route.js": shown("function GET("),
 
   "package.json": '{ "type": "module" }',
@@ -61,6 +68,37 @@ const files: Readonly<Record<string, string>> = {
       const draft = pathOf(crypto.randomUUID())
       await writeFile(draft, JSON.stringify({ ...(await readChat(id)), ...changes }))
       await rename(draft, pathOf(id))
+    }`,
+
+  // A call and a scheduled run that each end a second after the signal, and a cache whose values count its lookups.
+  "util/work.js": `
+    import { once } from "node:events"
+    import { existsSync, writeFileSync } from "node:fs"
+    import { setTimeout as sleep } from "node:timers/promises"
+
+    const pathOf = (name) => process.env.CHATS + "/" + process.env.PORT + "." + name
+
+    export async function start(cluster) {
+      const outlastSignal = async (name) => {
+        writeFileSync(/* turbopackIgnore: true */ pathOf(name), "began")
+        await once(cluster.draining, "abort")
+        await sleep(1000)
+        writeFileSync(/* turbopackIgnore: true */ pathOf(name), "finished")
+        return "finished"
+      }
+      cluster.serve("export-" + process.env.PORT, () => outlastSignal("call"))
+      cluster.schedule("report-" + process.env.PORT, { cron: "* * * * * *" }, async () => {
+        if (existsSync(/* turbopackIgnore: true */ pathOf("call"))) await outlastSignal("run")
+      })
+      let lookups = 0
+      globalThis.prices = await cluster.cache("prices", { lookup: () => ++lookups, maxAge: "1 hour" })
+    }`,
+  "app/price/route.js": 'export const GET = async () => Response.json(await globalThis.prices.get("tea"))',
+  "app/members/route.js": "export const GET = () => Response.json(globalThis.cluster.members.length)",
+  "app/export/[port]/route.js": `
+    export async function GET(_, { params }) {
+      const call = globalThis.cluster.call("export-" + (await params).port, null, { timeout: "1 minute" })
+      return Response.json(await call.catch((error) => error.message))
     }`,
 
   // The model counts, and is quiet in the middle for as long as its chat has a file that ends in ".pause".
@@ -137,6 +175,8 @@ export const buildChat = Effect.fnUntraced(function* (chats: string) {
   const env = { NEXT_TELEMETRY_DISABLED: "1", CHATS: chats, GC_CLUSTER: "shop", GC_DISCOVERY_EPMD: "{}" }
   const build = yield* start(node(main, "build"), { cwd: project, env: { ...env, HOME: project }, ownGroup: true })
   if ((yield* build.ended).code !== 0) throw build.child.problem("failed")
+
+  assert.notMatch(build.child.stdout + build.child.stderr, /warning/i)
 
   const app: App = { name: "Next.js", main, args: ["start", project, "--hostname", "127.0.0.1"], env, files: {} }
   return { app, ...(yield* load<Client>(project, "client.mjs")) }

@@ -17,7 +17,7 @@ const orderlyCodes: ReadonlySet<number> = new Set([0, 129, 130, 143])
 
 const fix =
   "await leave() before the process exits; if your framework ends the process, make it wait for that work, " +
-  "with a shutdown hook or with after() in Next.js, or turn off its signal handler"
+  "with a shutdown hook or with the manual's register() for Next.js, or turn off its signal handler"
 
 const leavers = new Set<(isOrderly: boolean) => void>()
 
