@@ -27,3 +27,9 @@ describe.concurrent("an unhandled rejection while a server closes", () => {
     expect(await run(event)).toEqual({ status: "SIGTERM", lines: [reported, "answered", "left"], isRaised: false })
   })
 })
+
+it("an unhandled rejection still ends an Effect app that has closed a wrapper with a server", async () => {
+  const child = new Child(node(new URL("programs/rejectsAfterWrapper.mjs", import.meta.url)))
+  const { code, stderr } = await child.endWithin(patience)
+  expect([code, stderr]).toEqual([1, expect.stringContaining("Error: the pool is exhausted")])
+})
