@@ -10,7 +10,7 @@ import { root } from "@gc/harness/markdown"
 
 const documents = join(root, "docs/deploy/observability")
 
-/** A folder next to src, where imports find the packages. */
+/** A folder in this package, where imports find the packages. */
 const place = fileURLToPath(new URL("../.prometheus", import.meta.url))
 
 /** Nodes a and b are on the first machine, with Prometheus; c is on the second one. */

@@ -20,7 +20,7 @@ import { join } from "node:path"
 import type { Server } from "socket.io"
 import { codeOf } from "@gc/harness/markdown"
 
-/** A folder next to src, where imports find the packages. */
+/** A folder in this package, where imports find the packages. */
 const place = new URL("../.layers/", import.meta.url)
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 

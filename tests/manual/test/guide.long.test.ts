@@ -8,7 +8,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { codeOf, patched } from "@gc/harness/markdown"
 
-/** A folder next to src, where imports find the packages. */
+/** A folder in this package, where imports find the packages. */
 const place = fileURLToPath(new URL("../.guide", import.meta.url))
 
 const page = "docs/getting-started.md"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node, type Outcome } from "@gc/harness/Child"
-import { fileIn, read } from "@gc/harness/markdown"
+import { fileIn, read, root } from "@gc/harness/markdown"
 import { sized } from "@gc/harness/size"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
@@ -11,11 +11,11 @@ import { afterAll, beforeAll } from "vitest"
 import { asFirst, firstOf, machine, requireMachines } from "@gc/harness/offline"
 import { type Documented, examples, shown } from "./support/programs.ts"
 
-/** A folder next to src, where imports find the packages. */
+/** A folder in this package, where imports find the packages. */
 const place = fileURLToPath(new URL("../.programs", import.meta.url))
 
 const pathOf = (program: Documented) =>
-  examples.includes(program) ? join(place, "../src", program.file) : join(place, program.name, program.file)
+  examples.includes(program) ? join(root, "apps/examples/src", program.file) : join(place, program.name, program.file)
 
 /** The configuration file of the manual. */
 const configuration = fileIn(read("docs/deploy/several-machines.md"), "gc.json")

@@ -10,7 +10,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { vi } from "vitest"
 import { codeOf } from "@gc/harness/markdown"
 
-/** A folder next to src, where imports find the packages. */
+/** A folder in this package, where imports find the packages. */
 const place = new URL("../.limits/", import.meta.url)
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 

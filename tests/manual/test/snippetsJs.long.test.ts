@@ -31,7 +31,7 @@ import { isEnabled, machine, requireMachines } from "@gc/harness/offline"
 import { root, type Snippet, snippetsIn } from "@gc/harness/markdown"
 import type { PreambleName, Run } from "./support/snippetsRunner.ts"
 
-/** A folder next to src, where imports find the packages. */
+/** A folder in this package, where imports find the packages. */
 const folder = fileURLToPath(new URL("../.documented", import.meta.url))
 
 const preamble: Record<PreambleName, true> = {

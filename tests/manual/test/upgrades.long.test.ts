@@ -21,7 +21,7 @@ const applyDiff = (code: string, change: string): string =>
 
 /** Runs several releases of a program on one machine without a network. Their output has their names. */
 const together = Effect.fnUntraced(function* (releases: Readonly<Record<string, string>>) {
-  // A folder next to src, where imports find the packages.
+  // A folder in this package, where imports find the packages.
   const programs = fileURLToPath(new URL("../.programs", import.meta.url))
   mkdirSync(programs, { recursive: true })
   const at = yield* Effect.acquireRelease(
