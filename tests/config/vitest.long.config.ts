@@ -9,7 +9,10 @@ const alone = [
   ...inFolder(sized([], ["apps/entities/test/faults.long.test.ts"]))
 ]
 
-/** These tests start no process and open no socket. Like the quick tests, they share workers, which load effect and core only once. */
+/**
+ * These tests start no process and open no socket. Like the quick tests, they share workers, which load effect and core only once.
+ * `.ci/run` gives them the CPU that the interop tests leave, so they must have no deadline in real time.
+ */
 const inMemory = [
   "packages/core/test/**/protocol/**/!(frameDecoder).long.test.ts",
   "tests/core/test/**/!(alone).long.test.ts",
@@ -28,7 +31,9 @@ export default defineConfig({
         include: inFolder(inMemory),
         exclude: alone,
         isolate: false,
-        maxWorkers: 4
+        maxWorkers: 4,
+        // This only has to end a test that hangs.
+        testTimeout: 1_800_000
       }),
       project("together", 2, {
         include: [`${folder}/test/**/*.long.test.{ts,mjs}`],
