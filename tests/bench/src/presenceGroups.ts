@@ -56,12 +56,16 @@ const measure = (context: RunContext, { api, following, streams }: Trial): Promi
 
 const whatOf = (streams: number): string => `connecting ${streams.toLocaleString("en-US")} streams in tenants of ten`
 
-/** Filtering takes quadratic time, so it is only measured with `few` streams. */
-export const measureGroups = async (context: RunContext, few: number, many: number): Promise<Section> => {
+/** Filtering takes quadratic time, so it is only measured with the `few` streams. */
+export const measureGroups = async (
+  context: RunContext,
+  few: number,
+  ...more: ReadonlyArray<number>
+): Promise<Section> => {
   const samples = new Samples(name)
   const trials = apis.flatMap((api): ReadonlyArray<Trial> => [
     { api, following: "filtered", streams: few },
-    ...[few, many].flatMap((streams) =>
+    ...[few, ...more].flatMap((streams) =>
       (["unfollowed", "unsent", "groups"] as const).map((following) => ({ api, following, streams }))
     )
   ])
@@ -71,7 +75,7 @@ export const measureGroups = async (context: RunContext, few: number, many: numb
     samples.add(subject, what, "s of CPU", await measure(context, trial))
   }
   const ratios = apis.flatMap((api) =>
-    [few, many].map(whatOf).flatMap((what) => {
+    [few, ...more].map(whatOf).flatMap((what) => {
       const of = (following: Server.Following) => samples.of(`${api}-${following}`, what, "s of CPU")
       const text = { what: `CPU time of ${what}` }
       return [

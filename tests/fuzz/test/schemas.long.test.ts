@@ -10,7 +10,7 @@ const common = { firstSeed: 0, maxValues: sized(1, 2) }
 
 describe("values between a generated schema and an edit of it", { timeout: 600_000 }, () => {
   it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", async () => {
-    assert.strictEqual((await tryCodecs(1_000, sized(250, 2_000))).faults.join("\n"), "")
+    assert.strictEqual((await tryCodecs(1_000, sized(100, 2_000))).faults.join("\n"), "")
   })
 
   it("arrive unchanged on every carrier between two processes, or fail as they would with JSON", async () => {

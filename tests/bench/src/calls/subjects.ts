@@ -1,4 +1,4 @@
-/** The subjects of `calls` and `streams`. */
+/** The subjects of `calls`. */
 import type { Subject } from "../links/subjects.ts"
 
 /** The subjects, in the order of the report. */

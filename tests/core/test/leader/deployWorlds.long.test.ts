@@ -27,7 +27,7 @@ const kindsOfWork = Effect.gen(function* () {
 
 /** Declares a test for each seed. Its world returns the figures to report. */
 const worlds = (name: string, world: (seed: number) => Effect.Effect<string, unknown, Scope.Scope>): void => {
-  for (const seed of seeds("1-4", "1-60")) {
+  for (const seed of seeds("2-3", "1-60")) {
     it.effect(`${name} (seed ${seed})`, ({ annotate }) =>
       Effect.flatMap(Random.withSeed(world(seed), `${name} ${seed}`), (figures) =>
         Effect.promise(() => annotate(figures))
@@ -151,7 +151,7 @@ const withCulprits = Effect.fnUntraced(function* (seed: number, delays = [1, 4])
   return { checkServers, culprits, deploy, servers, startTime }
 })
 
-describe("healthy work", { timeout: 300_000 }, () => {
+describe("healthy work", () => {
   worlds("waits at most 45 seconds in a deploy that kills its servers", (seed) =>
     Effect.map(replaceAll(seed, false), ({ figures, seconds }) => (assert.isAtMost(seconds, 45, figures), figures))
   )
@@ -161,7 +161,7 @@ describe("healthy work", { timeout: 300_000 }, () => {
   )
 })
 
-describe("crashing work", { timeout: 300_000 }, () => {
+describe("crashing work", () => {
   worlds(
     "never takes all servers down, and is attempted less and less often",
     Effect.fnUntraced(function* (seed) {

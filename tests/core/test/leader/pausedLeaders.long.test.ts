@@ -155,17 +155,19 @@ const situation = Effect.fnUntraced(function* (seed: number, twist: Twist) {
     assert.oneOf(linesOf(name).at(-1), name === "a" ? ["a stops"] : ["c stops", undefined], about)
 })
 
-it.effect.each(seeds("1-30,5625,5851", 400))("a paused leader leaves the job to its successor, seed %i", (seed) =>
-  Random.withSeed(situation(seed, "none"), seed)
+// The seeds 1, 10, 18 and 20 to 22 have twenty nodes, and each costs as much as dozens of the others. The brief size has one of them.
+it.effect.each(seeds("1-9,11-17,19,23-30,5625,5851", 400))(
+  "a paused leader leaves the job to its successor, seed %i",
+  (seed) => Random.withSeed(situation(seed, "none"), seed)
 )
 
-it.effect.each(seeds("1-10,16,40,253", 200))(
+it.effect.each(seeds("2-9,16,40,253", 200))(
   "it does so too if its neighbour has restarted meanwhile, seed %i",
   (seed) => Random.withSeed(situation(seed, "its neighbour restarts"), seed)
 )
 
 for (const hindrance of hindrances) {
-  it.effect.each(seeds("1-4,9", 50))(`it gives way as soon as they meet if ${hindrance}, seed %i`, (seed) =>
+  it.effect.each(seeds("2-4,9", 50))(`it gives way as soon as they meet if ${hindrance}, seed %i`, (seed) =>
     Random.withSeed(situation(seed, hindrance), seed)
   )
 }

@@ -82,7 +82,7 @@ const framesOf = (traffic: Traffic, seed = 1, allowsFilters = true): number => {
 
 it.for([
   ["a topic for each user", { nodes: 10, topics: 3_000, subscribes: 0.01, turns: 20_000 }, 2.3],
-  ["a topic for each user", { nodes: 30, topics: 3_000, subscribes: 0.01, turns: 60_000 }, 2.3],
+  ...sized([], [["a topic for each user", { nodes: 30, topics: 3_000, subscribes: 0.01, turns: 60_000 }, 2.3]]),
   ["busy rooms", { nodes: 10, topics: 60, subscribes: 0, turns: 10_000 }, 1.85],
   [
     "busy rooms beside a short subscription for ten messages",
@@ -100,29 +100,33 @@ it.for([
   assert.isAtMost(frames, most)
 })
 
-it.for(seeds(24, 300))("generated traffic takes at most 1.15 times the frames of a broadcast (seed %i)", (seed) => {
-  const random = seeded(seed)
-  const [bytes, perTurn] = random.pick([
-    [1, 1],
-    [1, 1],
-    [1, 1],
-    [100, 3],
-    [100, 20],
-    [sized(20_000, 100_000), 1]
-  ] as const)
-  const traffic = {
-    nodes: random.pick([2, 3, 5]),
-    topics: random.pick([1, 8, 60, 3_000]),
-    subscribes: random.pick([0, 0.1, 0.5, 1, 2, 6]),
-    phase: random.pick([1, 1, 20, 500]),
-    interval: random.pick([1, 1, 100, 30_000]),
-    bytes,
-    perTurn,
-    turns: 10_000
+// Between them, the brief seeds have every choice below.
+it.for(seeds("1,3,4,6-9,11,21", 300))(
+  "generated traffic takes at most 1.15 times the frames of a broadcast (seed %i)",
+  (seed) => {
+    const random = seeded(seed)
+    const [bytes, perTurn] = random.pick([
+      [1, 1],
+      [1, 1],
+      [1, 1],
+      [100, 3],
+      [100, 20],
+      [sized(20_000, 100_000), 1]
+    ] as const)
+    const traffic = {
+      nodes: random.pick([2, 3, 5]),
+      topics: random.pick([1, 8, 60, 3_000]),
+      subscribes: random.pick([0, 0.1, 0.5, 1, 2, 6]),
+      phase: random.pick([1, 1, 20, 500]),
+      interval: random.pick([1, 1, 100, 30_000]),
+      bytes,
+      perTurn,
+      turns: 10_000
+    }
+    const ratio = framesOf(traffic, seed) / framesOf(traffic, seed, false)
+    assert.isAtMost(ratio, 1.15, JSON.stringify(traffic))
   }
-  const ratio = framesOf(traffic, seed) / framesOf(traffic, seed, false)
-  assert.isAtMost(ratio, 1.15, JSON.stringify(traffic))
-})
+)
 
 it.for([1_000_000, 3_000_000])("messages of %i bytes take fewer frames than a broadcast", (bytes) => {
   assert.isBelow(framesOf({ nodes: 10, topics: 60, subscribes: 0, bytes, turns: 300 }), 9)

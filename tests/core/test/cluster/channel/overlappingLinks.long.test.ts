@@ -13,7 +13,7 @@ import * as TestClock from "effect/testing/TestClock"
 import { badSituation, changes, play, type Situation } from "../../support/overlapping.ts"
 
 // The single seeds reach rare faults, such as a loss that only the numbers reveal, or a message that is left out between two links.
-it.effect.each(seeds("1-60,72,78,83,177,268,586", 2_000))(
+it.effect.each(seeds("1-15,72,78,83,177,268,586", 2_000))(
   "messages arrive whole and in order, or are reported, while links stall and break, seed %i",
   (seed) =>
     Effect.gen(function* () {
@@ -24,7 +24,7 @@ it.effect.each(seeds("1-60,72,78,83,177,268,586", 2_000))(
     })
 )
 
-it.effect.each(seeds("1-10,502", 600))("a loss is reported even if no message follows it, seed %i", (seed) =>
+it.effect.each(seeds("1-5,502", 600))("a loss is reported even if no message follows it, seed %i", (seed) =>
   Effect.gen(function* () {
     for (const { faults } of yield* play({ ...badSituation(seed), fallsSilent: true })) {
       assert.deepStrictEqual(faults.slice(0, 3), [])
@@ -41,7 +41,7 @@ it.effect.each(changes)("a healthy %s causes no needless gap, loss, warning or w
     const isReset = change.startsWith("reset")
     const isSeamless = !isReset && change !== "forced renewal"
     const extraGaps: Array<number> = []
-    for (const seed of seeds(16, 100)) {
+    for (const seed of seeds(6, 100)) {
       for (const outcome of yield* playHealthy({ seed, change, way: seed % 2 === 0 ? "send" : "broadcast" })) {
         const about = `seed ${seed}`
         const neededGaps = isReset || outcome.lost > 0 ? 1 : 0
@@ -65,7 +65,7 @@ it.effect.each(changes)(
       const neededGaps = change.startsWith("reset") ? 1 : 0
       const isSeamless = neededGaps === 0 && change !== "forced renewal"
       const gaps: Array<number> = []
-      for (const seed of seeds(16, 100)) {
+      for (const seed of seeds(6, 100)) {
         const quiet = yield* playHealthy({ seed, change, way: "not at all" })
         assert.deepStrictEqual(yield* playHealthy({ seed, change, way: "to a stranger" }), quiet, `seed ${seed}`)
         for (const outcome of quiet) {
@@ -78,7 +78,7 @@ it.effect.each(changes)(
     })
 )
 
-it.effect.each(seeds(10, 200))("a node that leaves while links stall and break reorders nothing, seed %i", (seed) =>
+it.effect.each(seeds(5, 200))("a node that leaves while links stall and break reorders nothing, seed %i", (seed) =>
   Effect.gen(function* () {
     const [{ faults }] = yield* play({ ...badSituation(seed), isLeaving: true })
     // A gap is only promised once the nodes have reconnected.

@@ -232,7 +232,7 @@ const anySituation: Effect.Effect<Situation> = Effect.all({
 })
 
 describe("in random situations", () => {
-  it.effect.each(seeds("1-150,371,593", 2_000))(
+  it.effect.each(seeds("1-40,371,593", 2_000))(
     "messages keep their order with several stalls and a pause, seed %i",
     (seed) =>
       Effect.flatMap(Random.withSeed(anySituation, seed), (situation) =>
