@@ -9,4 +9,4 @@ export { type Calls, callsOf, startWaitingCalls } from "../calls/internal/calls.
 export { Served } from "../calls/internal/served.ts"
 export { cancellationOf, serverAttributes } from "../calls/internal/spans.ts"
 export { discardAnswer } from "../calls/internal/unreadableAnswers.ts"
-export { Call, type Failure, maxCalls, mayHaveRun } from "../calls/protocol/call.ts"
+export { Call, type Failure, maxApart, maxCalls, mayHaveRun } from "../calls/protocol/call.ts"
