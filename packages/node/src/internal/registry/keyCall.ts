@@ -4,6 +4,7 @@ import { CallError, type CallErrorCode, type GcError } from "../../GcError.ts"
 import type { Settings } from "../calls/callSettings.ts"
 import { type Caller, PendingCall } from "../calls/pendingCall.ts"
 import { StreamCall } from "../calls/streamCall.ts"
+import type { Tracing } from "../tracing.ts"
 
 /** What all calls to the keys of one registry share. */
 export interface KeyCaller extends Caller {
@@ -11,6 +12,7 @@ export interface KeyCaller extends Caller {
   readonly registry: string
   /** The name that the nodes of the registry serve. */
   readonly served: string
+  readonly tracing: Tracing | undefined
 }
 
 export interface KeySettings extends Settings {
@@ -110,15 +112,20 @@ type Create<Call> = (
   resolve: (result: unknown) => void
 ) => Call
 
-export const keyCall: Create<PendingCall> = (caller, key, body, settings, resolve) => {
-  const call = new KeyCall(caller, caller.served, body, settings, resolve)
+/** Starts a call's span if the app traces, and encodes the head that carries it. */
+const prepare = <C extends PendingCall>(call: C, { engine, tracing }: KeyCaller, key: string, stream?: true): C => {
   call.key = key
+  const traced = tracing?.call(engine.fullName, undefined)
+  if (traced !== undefined) {
+    call.endSpan = traced.end
+    call.onSent = traced.onSent
+  } else if (stream === undefined) return call
+  call.body = ProcedureFormat.encodeHead({ headers: traced?.headers, stream }) + call.body
   return call
 }
 
-export const keyStream: Create<StreamCall> = (caller, key, body, settings, resolve) => {
-  const call = new KeyStream(caller, caller.served, body, settings, resolve)
-  call.key = key
-  call.body = ProcedureFormat.encodeHead({ stream: true }) + call.body
-  return call
-}
+export const keyCall: Create<PendingCall> = (caller, key, body, settings, resolve) =>
+  prepare(new KeyCall(caller, caller.served, body, settings, resolve), caller, key)
+
+export const keyStream: Create<StreamCall> = (caller, key, body, settings, resolve) =>
+  prepare(new KeyStream(caller, caller.served, body, settings, resolve), caller, key, true)
