@@ -6,8 +6,8 @@ import type { Cluster, OptionInvalid } from "@gc/core/Cluster";
 import type { NodeName } from "@gc/core/NodeName";
 import type * as Context from "effect/Context";
 import type * as Duration from "effect/Duration";
-import type * as Effect from "effect/Effect";
-import type * as Layer from "effect/Layer";
+import * as Effect from "effect/Effect";
+import * as Layer from "effect/Layer";
 import type * as Option from "effect/Option";
 import type * as Schema from "effect/Schema";
 import type * as Scope from "effect/Scope";
@@ -25,6 +25,20 @@ export interface Hold {
 export interface HoldOptions {
     readonly keepOnShutdown?: boolean | undefined;
 }
+export interface KeyContext {
+    readonly close: Effect.Effect<void>;
+}
+export type StopReason = "idle" | "closed" | "shutdown" | "replaced";
+export interface Started<In = unknown, Out = unknown, E = never, Item = unknown, RHandle = never, RStop = never> {
+    readonly handle: (input: In, context: CallContext) => Effect.Effect<Out, E, RHandle> | Stream.Stream<Item, E, RHandle>;
+    readonly stop: (reason: StopReason) => Effect.Effect<unknown, unknown, RStop>;
+}
+export type Start<In = unknown, Out = unknown, E = never, Item = unknown, RStart = never, RHandle = never, RStop = never> = (key: string, context: KeyContext) => Effect.Effect<Started<In, Out, E, Item, RHandle, RStop>, E, RStart>;
+export interface ServeOptions {
+    readonly concurrency?: number | undefined;
+    readonly idleTimeout?: Duration.Input | undefined;
+    readonly stopTimeout?: Duration.Input | undefined;
+}
 export interface CallOptions {
     readonly timeout?: Duration.Input | undefined;
     readonly repeatable?: boolean | undefined;
@@ -33,6 +47,7 @@ export interface CallOptions {
 export interface Registry<In = unknown, Out = unknown, E = never, Item = unknown> {
     readonly name: string;
     readonly hold: <R = never>(key: string, handler: (input: In, context: CallContext) => Effect.Effect<Out, E, R> | Stream.Stream<Item, E, R>, options?: HoldOptions) => Effect.Effect<Hold, RegistryError, Scope.Scope | R>;
+    readonly serve: <RStart = never, RHandle = never, RStop = never>(start: Start<In, Out, E, Item, RStart, RHandle, RStop>, options?: ServeOptions) => Effect.Effect<void, ChannelError | OptionInvalid, Scope.Scope | RStart | RHandle | RStop>;
     readonly call: (key: string, input: In, options?: CallOptions) => Effect.Effect<Out, E | RegistryError>;
     readonly stream: (key: string, input: In, options?: CallOptions) => Stream.Stream<Item, E | RegistryError>;
     readonly holderOf: (key: string) => Effect.Effect<Option.Option<NodeName>, RegistryError>;
@@ -46,6 +61,7 @@ export interface Options<In, Out, E, Item = unknown> {
 export declare const make: <In = unknown, Out = unknown, E = never, Item = unknown>(name: string, options?: Options<In, Out, E, Item>) => Effect.Effect<Registry<In, Out, E, Item>, ChannelError | OptionInvalid, Cluster | Scope.Scope>;
 export interface ServiceClass<Self, Id extends string, In, Out, E, Item = unknown> extends Context.ServiceClass<Self, Id, Registry<In, Out, E, Item>> {
     readonly layer: Layer.Layer<Self, ChannelError | OptionInvalid, Cluster>;
+    readonly layerServer: <RStart = never, RHandle = never, RStop = never>(start: Start<In, Out, E, Item, RStart, RHandle, RStop>, options?: ServeOptions) => Layer.Layer<Self, ChannelError | OptionInvalid, Cluster | Exclude<RStart | RHandle | RStop, Scope.Scope | Self>>;
 }
 export declare const Service: <Self>() => <const Id extends string, In = unknown, Out = unknown, E = never, Item = unknown>(id: Id, options: {
     readonly name: string;

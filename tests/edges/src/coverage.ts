@@ -55,6 +55,9 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   "node/Registry": {
     "the key of a registry": "Registry.holderOf",
     "the handler of a key": "Registry.hold",
+    "the start of a key": "Registry.serve",
+    "the handler of a started key": "Started.handle",
+    "the stop of a key": "Started.stop",
     "the input of a call to a key": "Registry.call",
     "the input of a stream from a key": "Registry.stream"
   },
@@ -144,6 +147,9 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the options of Registry": "make Service",
     "the key of Registry": "Registry.holderOf",
     "the handler of Registry": "Registry.hold",
+    "the start of Registry": "Registry.serve ServiceClass.layerServer",
+    "the handler of a started key of Registry": "Started.handle",
+    "the stop of a key of Registry": "Started.stop",
     "the input of Registry": "Registry.call",
     "the input of a stream of Registry": "Registry.stream"
   },

@@ -7,6 +7,13 @@
 export { entityCalls } from "../calls/internal/callMetrics.ts"
 export { type Calls, callsOf, startWaitingCalls } from "../calls/internal/calls.ts"
 export { Served } from "../calls/internal/served.ts"
-export { cancellationOf, propagatedSpan, serverAttributes, traceHeaderOf } from "../calls/internal/spans.ts"
+export {
+  cancellationOf,
+  propagatedSpan,
+  serverAttributes,
+  spanOfHeader,
+  traceHeaderOf
+} from "../calls/internal/spans.ts"
 export { discardAnswer } from "../calls/internal/unreadableAnswers.ts"
 export { Call, type Failure, maxApart, maxCalls, mayHaveRun } from "../calls/protocol/call.ts"
+export { serverOfKey } from "../calls/protocol/rendezvous.ts"

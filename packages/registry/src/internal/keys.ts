@@ -7,3 +7,7 @@ export const keyProblem = (key: unknown): string | undefined => {
   if (key.length > 0 && key.length <= maxLength) return undefined
   return `the key has ${key.length} characters: expected 1 to ${maxLength}`
 }
+
+/** Checks the result of an app's `start`. */
+export const isStarted = (given: unknown): boolean =>
+  typeof Object(given).handle === "function" && typeof Object(given).stop === "function"

@@ -180,6 +180,17 @@ const looking = (use: (value: never, context: Discovery.DiscoveryContext) => Str
     return Effect.andThen(alone(own, Discovery.make({ name: "own", looks })), Effect.sleep(100))
   })
 
+/** A place in the life of a started key. `startWith` returns the `start` that contains the callback. */
+const ofStartedKey = (
+  startWith: (callback: () => Effect.Effect<never, unknown>) => Registry.Start<unknown, unknown, unknown>
+) =>
+  repeated(async (scene, callback) => {
+    const { call, serve } = await scene.open("a", Registry.make<unknown, unknown, unknown>("starts"))
+    await scene.open("a", serve(startWith(callback), { idleTimeout: 10, stopTimeout: 100 }))
+    const callEach = Effect.forEach(["one", "two", "three"], (key) => Effect.exit(call(key, 1, { timeout: 100 })))
+    await scene.open("a", Effect.forkScoped(callEach))
+  })
+
 export const effectPlaces: Places<EffectScene> = {
   ...each(media, (name, medium) => ({
     [`the name of ${name}`]: step((given) => medium(given, Schema.String).sender),
@@ -378,6 +389,11 @@ export const effectPlaces: Places<EffectScene> = {
     await scene.open("a", hold("key", handler))
     await scene.open("a", Effect.forkScoped(Effect.replicateEffect(Effect.exit(call("key", 1, { timeout: 100 })), 3)))
   }),
+  "the start of Registry": ofStartedKey((start) => start),
+  "the handler of a started key of Registry": ofStartedKey(
+    (handle) => () => Effect.succeed({ handle, stop: () => Effect.void })
+  ),
+  "the stop of a key of Registry": ofStartedKey((stop) => () => Effect.succeed({ handle: () => Effect.void, stop })),
 
   "the options of ClusterCache": step((given) => ClusterCache.make("other", given)),
   "the lookup of ClusterCache": repeated(async (scene, lookup) => {

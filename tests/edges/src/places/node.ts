@@ -1,5 +1,13 @@
 /** The places in a running cluster of `@gc/node`. */
-import { type Cluster, type Hold, type Leader, procedure as procedureOf, type StandardSchema } from "@gc/node"
+import {
+  type Cluster,
+  type Hold,
+  type Leader,
+  procedure as procedureOf,
+  type Server,
+  type StandardSchema,
+  type Started
+} from "@gc/node"
 import { livePage } from "@gc/node/page"
 import type { EventEmitter } from "node:events"
 import { setImmediate as turn, setTimeout as sleep } from "node:timers/promises"
@@ -62,6 +70,22 @@ const serving = ({ handler, hook, isCancelled, isStream, schema }: Serving): Pla
     expectThat(!isLost, "unsettled", "the callback has ended, but the caller has waited until its timeout")
     actor.calm()
     await scene.expectIdle(server)
+  }
+})
+
+/** A place in the life of a key that `b` starts for a call from `a`. `startWith` returns the `start` that contains the callback. */
+const ofStartedKey = (startWith: (callback: () => never) => () => Started): Place => ({
+  callback: async (scene, actor) => {
+    const { a, b, net, uses } = scene
+    const [caller, rooms] = await net.run(Promise.all([a.registry(`rooms${uses}`), b.registry(`rooms${uses}`)]))
+    const call = () => caller.call("key", 1, { timeout: 5_000 })
+    const ordinary = () => ({ handle: ignore, stop: ignore })
+    const callback = actor.as(ordinary, { leave: leaveOf(scene, b), close: () => server.close(), again: call })
+    const server: Server = rooms.serve(startWith(callback), { idleTimeout: 100, stopTimeout: 1_000 })
+    await scene.settle(call)
+    await scene.until(() => actor.calls > 0)
+    actor.calm()
+    await scene.settle(() => server.close())
   }
 })
 
@@ -388,6 +412,12 @@ export const nodePlaces: Places<NodeScene> = {
       held.end()
     }
   },
+  ...options("serve of a registry", ["concurrency", "idleTimeout", "stopTimeout"], async ({ a, uses }, given) =>
+    (await a.registry(`served${uses}`)).serve(() => ({ handle: ignore, stop: ignore }), given).close()
+  ),
+  "the start of a key": ofStartedKey((start) => start),
+  "the handler of a started key": ofStartedKey((handle) => () => ({ handle, stop: ignore })),
+  "the stop of a key": ofStartedKey((stop) => () => ({ handle: ignore, stop })),
   "the name of a presence": argument(async ({ a }, name) => (await a.presence(name)).close()),
   ...options("presence", [], async ({ a }, given) => (await a.presence("closed", given)).close()),
   "the key of an entry": argument(async ({ a }, key) => (await a.presence("other")).publish(key, 1).end()),

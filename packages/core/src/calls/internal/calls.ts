@@ -78,8 +78,11 @@ export interface Calls {
   readonly startWaiting: () => void
   /** Returns the names of all members that are neither down nor have left, including this node. */
   readonly members: () => ReadonlyArray<string>
-  /** Returns the members that currently serve a name, in sorted order. */
-  readonly serversOf: (name: string) => ReadonlyArray<NodeName>
+  /**
+   * Returns the members that currently serve a name, in sorted order. `alive` leaves out those that are suspected or unreachable, and
+   * `staying` also those that are stopping.
+   */
+  readonly serversOf: (name: string, which?: "all" | "alive" | "staying") => ReadonlyArray<NodeName>
   /** Returns some of the names with a prefix that members serve, for the hints in error messages. */
   readonly samplesOf: (prefix: string) => ReadonlyArray<{ readonly name: string; readonly node: string }>
   /**

@@ -28,6 +28,14 @@ export const traceHeaderOf = (span: SpanIds): Record<string, string> => {
   return /^00-[\da-f]{32}-[\da-f]{16}-/.test(traceparent) ? { traceparent } : {}
 }
 
+/** Reads such a header. */
+export const spanOfHeader = (traceparent: string | undefined): Tracer.ExternalSpan | undefined => {
+  const match = traceparent === undefined ? null : /^00-([\da-f]{32})-([\da-f]{16})-([\da-f]{2})$/.exec(traceparent)
+  if (match === null) return undefined
+  const [, traceId = "", spanId = "", flags = ""] = match
+  return Tracer.externalSpan({ traceId, spanId, sampled: Number.parseInt(flags, 16) % 2 === 1 })
+}
+
 /** Returns the attributes with which a caller's span names its server. */
 export const serverAttributes = (node: string): ReadonlyArray<readonly [string, string]> => [
   ["server.address", node.slice(node.indexOf("@") + 1)],
