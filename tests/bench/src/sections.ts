@@ -12,6 +12,7 @@ import { operations } from "./operations.ts"
 import { presence } from "./presence.ts"
 import { presenceGroups } from "./presenceGroups.ts"
 import { registry } from "./registry/registry.ts"
+import { starts } from "./registry/starts.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo } from "./socketIo/socketIo.ts"
 import { startup } from "./startup/startup.ts"
@@ -81,6 +82,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   },
   { name: "cache", about: "hits, misses and writes, beside BentoCache, Redis and callAll", run: cache },
   { name: "registry", about: "calls and holds among 100,000 keys, beside cluster.call and NATS", run: registry },
+  { name: "starts", about: "keys that start on demand, beside held keys and entities", run: starts },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
   {
     name: "startup",
