@@ -61,7 +61,7 @@ export const starts: RunSection = async ({ progress, published, quick, rounds, s
       const sizes = quick ? ["1", "100"] : ["9", "5000"]
       const { stdout } = await run(process.execPath, ["--expose-gc", ...hooks, program, api, ...sizes], { signal })
       // The nodes of the Effect API log to the same stream.
-      const { costs, ...growths } = JSON.parse(stdout.slice(stdout.lastIndexOf("\n") + 1)) as Figures
+      const { costs, ...growths } = JSON.parse(/^\{"costs".*/m.exec(stdout)?.[0] ?? "") as Figures
       for (const { nanos, subject, what } of costs) samples.add(`${api}-${subject}`, what, time, nanos)
       for (const [size, { bytes, left, nanos }] of Object.entries(growths)) {
         samples.add(`${api}-${size}`, "a start", time, nanos)

@@ -63,4 +63,4 @@ const grow = async (count: number): Promise<Growth> => {
 }
 
 const figures: Figures = { costs, few: await grow(fewKeys), many: await grow(10 * fewKeys) }
-process.stdout.write(JSON.stringify(figures), () => process.exit())
+process.stdout.write(`${JSON.stringify(figures)}\n`, () => process.exit())
