@@ -45,6 +45,22 @@ describe("gcluster discover", () => {
     assert.deepStrictEqual(programs.map(told), before)
   })
 
+  it("only waits for the later lookups of a plugin that says it listens", async () => {
+    const plugin = (key: string, listens: boolean) => `export const plugin = {
+      kind: "discovery", key: "${key}", plain: 2, announces: false, listens: ${listens}, options: {},
+      open() {
+        let lookups = 0
+        return { list: async () => (lookups++ === 0 ? [] : [{ addresses: ["127.0.0.1:4370"] }]) }
+      }
+    }`
+    place.write("lan.mjs", plugin("lan", true))
+    place.write("cloud.mjs", plugin("cloud", false))
+    write({ lan: { package: "./lan.mjs", interval: "100 millis" }, cloud: { package: "./cloud.mjs" } })
+    const { stdout } = await place.run(["discover", "--config", "x.json", "--for", "3s"])
+    assert.match(stdout, /^lan {2}1 peer$/m)
+    assert.match(stdout, /^cloud {2}the source responds, but lists no peers$/m)
+  })
+
   it("registers no node and announces nothing", () =>
     run(
       Effect.gen(function* () {

@@ -23,9 +23,7 @@ export const discover = Command.make("discover", { config, for: listenFor, json 
       const length = yield* lengthOf(given.for)
       const configuration = yield* requireConfiguration(given.config)
       const { prepare } = yield* Effect.promise(() => import("../internal/cluster/prepare.ts"))
-      const { defaultListening, listens, lookUpAll } = yield* Effect.promise(
-        () => import("../internal/cluster/sources.ts")
-      )
+      const { defaultListening, lookUpAll } = yield* Effect.promise(() => import("../internal/cluster/sources.ts"))
       const { linesOfSeen, recordsOfSeen } = yield* Effect.promise(() => import("../internal/print/printPeers.ts"))
       const { discoveries } = configuration
       if (discoveries.length === 0) {
@@ -35,7 +33,7 @@ export const discover = Command.make("discover", { config, for: listenFor, json 
         )
       }
       const listening = length ?? defaultListening
-      if (!given.json && discoveries.some(({ key }) => listens(key))) {
+      if (!given.json && discoveries.some(({ listens }) => listens)) {
         yield* note(`listening for beacons for ${Duration.toSeconds(listening)} s …`)
       }
       const seen = yield* Effect.scoped(

@@ -67,6 +67,12 @@ export interface ConfiguredDiscovery {
    * @since 0.2.0
    */
   readonly boot?: Boot | undefined
+  /**
+   * The `listens` field of its plugin.
+   *
+   * @since 0.9.0
+   */
+  readonly listens?: boolean | undefined
 }
 
 /**

@@ -82,6 +82,13 @@ export interface DiscoveryPlugin<out Settings = unknown> {
   /** The options of the entry, not including the keys that gc reads itself. */
   readonly options: StructOf<Settings>
   /**
+   * Whether the discovery collects what the nodes send from time to time, so that its first list is incomplete. `gcluster` then
+   * keeps reading its lookups. Default: `false`.
+   *
+   * @since 0.9.0
+   */
+  readonly listens?: boolean | undefined
+  /**
    * Builds the layer from the decoded entry. It is declared as a method so that plugins with different settings can
    * share a list.
    */
@@ -202,14 +209,16 @@ export interface AnyPlugins extends Omit<Plugins, "discovery"> {
 export const discovery = <Settings>(plugin: {
   readonly key: string
   readonly options: StructOf<Settings>
+  readonly listens?: boolean | undefined
   readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
 }): DiscoveryPlugin<Settings> => {
-  expectKnown(plugin, ["key", "options", "layer"])
-  const { options } = plugin
+  expectKnown(plugin, ["key", "options", "listens", "layer"])
+  const { listens, options } = plugin
   return {
     kind: "discovery",
     key: plugin.key,
     options,
+    ...(listens !== undefined && { listens }),
     layer: (settings, boot) => plugin.layer(settings as Settings, boot)
   }
 }
@@ -227,6 +236,7 @@ export const registry = (plugin: RegistryPlugin | ListPlugin): DiscoveryPlugin =
   return discovery({
     key: plugin.key,
     options: isList(plugin) ? listOptionsOf(plugin) : registryOptionsOf(plugin),
+    listens: isList(plugin) ? plugin.listens : undefined,
     layer: (settings) => layerRegistry(plugin, settings)
   })
 }

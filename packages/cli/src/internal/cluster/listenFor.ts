@@ -6,7 +6,9 @@ import { type CliFailure, failure } from "../failure.ts"
 
 /** The time to listen for beacons. */
 export const listenFor = Flag.String("for").pipe(
-  Flag.withDescription('How long to listen for gossip beacons, such as "10 seconds" or 10s. Default: 6 seconds'),
+  Flag.withDescription(
+    'How long to listen if a discovery waits for beacons, such as "10 seconds" or 10s. Default: 6 seconds'
+  ),
   Flag.optional
 )
 

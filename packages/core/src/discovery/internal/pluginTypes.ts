@@ -110,6 +110,13 @@ export interface RegistryPlugin<Settings = never> {
 export interface ListPlugin<Settings = never> extends Pick<RegistryPlugin, "kind" | "key" | "plain"> {
   /** Says that nodes don't list themselves, so each of them has to listen on the port that the list names. */
   readonly announces: false
+  /**
+   * Whether the discovery collects what the nodes send from time to time, so that its first list is incomplete. `gcluster` then
+   * keeps reading its lookups. Default: `false`.
+   *
+   * @since 0.9.0
+   */
+  readonly listens?: boolean | undefined
   /** Your own options. gc adds `interval` and `timeout`. */
   readonly options: Readonly<Record<string, RegistryOption>>
   /**
