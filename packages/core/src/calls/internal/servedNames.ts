@@ -24,7 +24,7 @@ const mayBeStopping = "perhaps because it is shutting down"
 /** Explains `notServed`. `node` is empty if any member would do, and `how` says how to serve the name in the caller's API. */
 export const notServedText = (name: string, node: string, how: string): string =>
   node === ""
-    ? `no member is serving ${name}; start a node that serves it`
+    ? `no member is serving ${name}, perhaps because its only server is shutting down; otherwise, start a node that serves it`
     : `${node} is not serving ${name}, ${mayBeStopping}; if it isn't, ${how} on that node`
 
 /**

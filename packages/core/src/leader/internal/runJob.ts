@@ -74,7 +74,7 @@ export const runJob = <A, E, R>(
     Effect.gen(function* () {
       /** Waits up to `stopTimeout` for the job to stop, and otherwise logs a warning that names the consequence. */
       const stopped = (consequence: string): Effect.Effect<void> => {
-        const text = `the job ${name} did not stop within ${stopTimeout / 1_000} s, so ${consequence}; stop the job when it is told to, or raise its stopTimeout option`
+        const text = `the job ${name} did not stop within ${stopTimeout / 1_000} s, so ${consequence}; stop the job when it is told to, and start any server outside it, because a server waits for its calls; if the job itself needs longer, raise its stopTimeout option`
         const orElse = (): Effect.Effect<void> => Effect.sync(() => void node.log("Warn", `stop ${name}`, text, {}))
         return Effect.timeoutOrElse(
           Effect.suspend(() => Effect.asVoid(Fiber.await(running))),
