@@ -1,6 +1,6 @@
 /** The README's regions `<!-- quoted: NAME -->`, whose figures come from the tables of the page about performance. */
 import { fill } from "../reference/regions.mjs"
-import { markdown, regionOf, rounded, tablesIn } from "./tables.mjs"
+import { regionOf, rounded, tablesIn } from "./tables.mjs"
 
 /** Returns a function that reads a cell of a region's table, by the titles of its row and column. */
 const cellsOf = (performance, kind, name) => {
@@ -28,27 +28,15 @@ const comparison = (performance) => {
   const burst = (row) => table("Topics")(row, "burst, per second")
   const calls = (row) => table("Calls and NATS")(row, "calls")
   const callCpu = (row) => table("Calls")(row, "CPU")
-  const allPublish = table("Every node publishes")("10 nodes, 1,000 a second", "all CPU, µs").split(" / ")
-  const perUser = (column) => table("A topic for each user")("10 nodes: all CPU, µs", column)
+  const [gc, redis, nats] = table("Every node publishes")("10 nodes, 1,000 a second", "all CPU, µs").split(" / ")
   const hit = (row) => thousandthOf(table("Cache")(row, "a hit, all keys alike"))
-  const rowOf = (title, cellOf, ...rows) => [title, ...rows.map((row) => row && cellOf(row))]
-  return markdown([
-    ["", "Effect API", "`@gc/node`", "Redis", "NATS"],
-    rowOf("Deliveries per second, in a burst to two nodes", burst, "", "**`@gc/node`**, a topic", "Redis", "NATS"),
-    rowOf(
-      "The same with a schema",
-      burst,
-      "**Effect API**, a topic",
-      "",
-      "Redis with the schema",
-      "NATS with the schema"
-    ),
-    rowOf("Calls per second, 64 at a time", calls, "", "**gc**, `call`", "", "NATS"),
-    rowOf("CPU for each call, 100 at a time, µs", callCpu, "**`@gc/rpc`**, TLS", "**`@gc/node`**, TLS", "", ""),
-    ["10 nodes share one topic: CPU for each message, µs", "", ...allPublish],
-    rowOf("10 nodes, a topic for each user: CPU for each message, µs", perUser, "", "gc", "Redis", ""),
-    rowOf("Reading a cached row: CPU, µs", hit, "**`@gc/cache`**", "**`cluster.cache()`**", "A `GET` from Redis", "")
-  ])
+  return [
+    `- **gc wins when one node sends a lot.** \`@gc/node\` delivers ${burst("**`@gc/node`**, a topic")} messages a second in a burst to two nodes, where Redis reaches ${burst("Redis")} and NATS ${burst("NATS")}.`,
+    `  With 64 calls at a time, it makes ${calls("**gc**, `call`")} a second, and NATS ${calls("NATS")}. Reading a cached row takes ${hit("**`cluster.cache()`**")} µs of CPU time, against ${hit("A `GET` from Redis")} µs from Redis.`,
+    "- **[A broker is cheaper](docs/why-gc.md#when-a-broker-is-cheaper) for a steady trickle among many nodes.** If ten nodes publish 1,000 messages a second to one topic,",
+    `  each message takes ${gc} µs of CPU time with \`@gc/node\`, ${redis} µs with Redis and ${nats} µs with NATS.`,
+    `- **The Effect API costs more than \`@gc/node\`.** With a schema, it delivers ${burst("**Effect API**, a topic")} messages a second, and a call takes ${callCpu("**`@gc/rpc`**, TLS")} µs of CPU time instead of ${callCpu("**`@gc/node`**, TLS")} µs.`
+  ].join("\n")
 }
 
 const failures = (performance) => {

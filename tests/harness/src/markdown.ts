@@ -107,6 +107,22 @@ export const patched = (code: string, diff: string): string => {
   }, code)
 }
 
-/** The README's Effect program after its `diff`, which prepares it for several machines. */
-export const membersWithDns = (): string =>
-  patched(codeOf("README.md", "ts")[0] ?? "", codeOf("README.md", "diff")[0] ?? "")
+/** The README's Effect program with two layers from its table, which are named as their modules are, such as `Dns` and `Tcp`. */
+export const membersWith = (discovery: string, transport: string): string => {
+  const readme = read("README.md")
+  const swap = (program: string, old: string, name: string): string => {
+    const [, from, layer] = new RegExp(`^\\| \`(@gc/\\S+)\` \\| \`(${name}\\.layer.*?)\``, "m").exec(readme) ?? []
+    if (layer === undefined) throw new Error(`the README's table has no layer of ${name}`)
+    return program
+      .replace(new RegExp(`as ${old} from .*`), `as ${name} from "${from}"`)
+      .replace(new RegExp(`${old}\\.layer.*`), layer)
+  }
+  return swap(swap(firstCodeIn(readme, "ts"), "Epmd", discovery), "Tcp", transport)
+}
+
+/** Pairs of a discovery and a transport that cover every row of that table. */
+export const readmeLayers = [
+  ["Static", "Tcp"],
+  ["Dns", "Ws"],
+  ["Gossip", "Tcp"]
+] as const

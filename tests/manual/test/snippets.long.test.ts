@@ -4,7 +4,7 @@ import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, assert, beforeAll, describe, it } from "vitest"
 import { commentExamples, externalPackages } from "./support/commentExamples.ts"
-import { membersWithDns, codeOf, root, snippets } from "@gc/harness/markdown"
+import { codeOf, membersWith, readmeLayers, root, snippets } from "@gc/harness/markdown"
 import { wholeFiles } from "./support/wholeFiles.ts"
 
 const folder = fileURLToPath(new URL("../.snippets", import.meta.url))
@@ -23,7 +23,10 @@ const paths = {
 const files = [
   ...wholeFiles,
   ...commentExamples,
-  { name: "README.md/membersWithDns.ts", code: membersWithDns() },
+  ...readmeLayers.map(([discovery, transport]) => ({
+    name: `README.md/${discovery}.ts`,
+    code: membersWith(discovery, transport)
+  })),
   { name: "external.d.ts", code: externalPackages },
   // Every NestJS app already has this file.
   { name: "docs/guides/frameworks.md/app.module.ts", code: "export class AppModule {}" },
