@@ -1,10 +1,10 @@
-/** Runs the discoveries of docs/guides/write-a-discovery.md and docs/reference/plugins.md, in each of the ways that they show. */
+/** Runs the discoveries of docs/guides/write-a-discovery.md, in each of the ways that it shows. */
 import { afterAll, assert, describe, it } from "@effect/vitest"
 import { Discovery, Peer } from "@gc/core"
 import { node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
 import { folder, start } from "@gc/harness/start"
-import { Effect, Layer, Queue, Stream } from "effect"
+import { Effect, Layer, Stream } from "effect"
 import { FetchHttpClient, type HttpClient } from "effect/http"
 import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -19,10 +19,9 @@ afterAll(() => rmSync(place, { recursive: true, force: true }))
 
 /** The guide's example that contains all of these strings. */
 const example = (language: string, ...parts: ReadonlyArray<string>): string => {
-  const all = ["docs/guides/write-a-discovery.md", "docs/reference/plugins.md"].flatMap((page) =>
-    codeOf(page, language)
+  const code = codeOf("docs/guides/write-a-discovery.md", language).find((one) =>
+    parts.every((part) => one.includes(part))
   )
-  const code = all.find((one) => parts.every((part) => one.includes(part)))
   assert(code !== undefined, `no example contains ${parts.join(" and ")}`)
   return code
 }
@@ -119,44 +118,29 @@ describe("the guide's discovery for a shared folder", () => {
   )
 })
 
-describe("the guide's discovery that watches a file", () => {
+describe("the guide's discovery that watches", () => {
   it.live("lets an app of @gc/node exit once it has closed its server after SIGTERM", () =>
     Effect.gen(function* () {
+      const watched = Promise.withResolvers<void>()
+      const url = yield* serveHttp((request, response) => {
+        if (request.url?.includes("since=")) watched.resolve()
+        else response.end('{ "version": 1, "ips": [] }')
+      })
       const main = `
         import { join } from "@gc/node"
         import { createServer } from "node:http"
-        import { plugin } from "./watch.ts"
+        import { plugin } from "./fleet.ts"
         const transport = { tcp: { host: "127.0.0.1", port: 0 } }
-        await join({ cluster: "shop", transport, discovery: { file: { path: "nodes.json" } } }, { plugins: [plugin] })
+        const discovery = { fleet: { url: "${url}", timeout: "1 hour" } }
+        await join({ cluster: "shop", transport, discovery }, { plugins: [plugin] })
         const server = createServer().listen(0, "127.0.0.1", () => console.log("ready"))
         process.once("SIGTERM", () => server.close())
         process.on("exit", () => console.log("exited"))`
-      const files = { "watch.ts": example("ts", "Discovery.make"), "nodes.json": "[]", "main.ts": main }
-      const app = yield* startProject(files, sharedCookie)
+      const app = yield* startProject({ "fleet.ts": example("ts", "Discovery.make"), "main.ts": main }, sharedCookie)
       yield* app.said("ready")
+      yield* Effect.promise(() => watched.promise)
       app.child.signal("SIGTERM")
       yield* app.said("exited")
-    })
-  )
-
-  it.live("reports a missing file as a failure, and then each new list", () =>
-    Effect.gen(function* () {
-      const [module, path] = [join(place, "watch.ts"), join(yield* folder, "nodes.json")]
-      mkdirSync(place, { recursive: true })
-      writeFileSync(module, example("ts", "Discovery.make"))
-      type Exports = { layer: (options: { path: string }) => Layer.Layer<Discovery.Discovery> }
-      const { layer } = yield* Effect.promise(() => import(module) as Promise<Exports>)
-      const source = yield* Effect.provide(Discovery.Discovery, layer({ path }))
-      // This discovery doesn't read its context.
-      const lookups = yield* Stream.toQueue(source.looks({} as Discovery.DiscoveryContext), { capacity: 16 })
-      assert.strictEqual((yield* Queue.take(lookups))._tag, "Unknown")
-
-      for (const address of ["tcp://web-1:4370", "tcp://web-2:4370"]) {
-        writeFileSync(path, JSON.stringify([address]))
-        yield* Effect.repeat(Queue.take(lookups), {
-          until: (lookup) => lookup._tag === "Peers" && lookup.peers.map(Peer.format).join() === address
-        })
-      }
     })
   )
 })

@@ -1,6 +1,10 @@
 /**
  * Describes the failures of a discovery for errors, logs and `gcluster doctor`, and keeps secrets out of those messages.
  *
+ * **Gotchas**
+ *
+ * This module may change in any release.
+ *
  * @since 0.8.0
  */
 import type * as Option from "effect/Option"

@@ -1,6 +1,10 @@
 /**
  * Lets a discovery read a file, such as a certificate, without getting in the way of the app that runs it.
  *
+ * **Gotchas**
+ *
+ * This module may change in any release.
+ *
  * @since 0.8.0
  */
 import type * as Effect from "effect/Effect"

@@ -5,6 +5,10 @@
  *
  * Use it if your discovery connects to a host name, or keeps a socket, a timer or a watcher open.
  *
+ * **Gotchas**
+ *
+ * Only {@link track} and {@link connectOptions} are stable. The other exports may change in any release.
+ *
  * @since 0.8.0
  */
 import * as Effect from "effect/Effect"
