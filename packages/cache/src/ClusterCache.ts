@@ -2,43 +2,8 @@
  * Keeps the results of a lookup in the memory of each process. When one node changes a value, all nodes forget it. Only keys
  * travel between the nodes, so a value can be anything.
  *
- * **Details**
- *
- * These rules also apply to the caches of `@gc/node`.
- *
- * - Once `change`, `invalidate` or `invalidateAll` has returned, no member answers a later read with the old value. The writer
- *   waits until the members with a cache have forgotten the keys. A read that began earlier may still get the old value.
- * - A member that doesn't answer delays a write until all members have declared it down, and for less than 11 seconds with the
- *   default detector. It never fails the write.
- * - A node that can't be sure that it has heard of every write looks up every read. That happens while it can't reach a member that
- *   others still reach, until its discovery has answered, and for a round trip after a long pause or a minute without reads. It also
- *   happens while two nodes with a cache are connected to a third that has one, but not to each other.
- * - A node runs one lookup at a time for a key. If that takes more than 3 seconds, a later reader starts another.
- * - Each reader gets its own copy of the plain objects, arrays and dates in a value, including the results of `pg` and postgres.js.
- *   Other instances of classes are shared, and so is any part that the lookup has frozen at every depth. If the copies take milliseconds,
- *   the node logs a warning.
- * - A node clears its caches when a member goes down, when the next one joins, and after a lost message or a long pause. It also does
- *   so when a member leaves that has ever used `invalidate` or `invalidateAll`, has cut off work, or is exiting without a shutdown.
- * - A write may be part of a transaction that commits later, as in the hook of an ORM. Unless that transaction is one of `effect/sql`,
- *   all nodes forget its keys again after about 1 and 5 seconds. `invalidateAll` only takes effect once.
- * - A write that has failed or was cancelled can still commit later, and so can that of a member which has gone. The values that
- *   may be affected are therefore only kept for a second at first, and for twice as long after each further lookup.
- * - A node that leaves waits up to `drainTimeout` for the changes in progress. Once it has left, it looks up every read.
- * - If a lookup hasn't finished after `maxAge`, or after 30 seconds if that is longer, its readers fail with an error, which is a
- *   defect in Effect.
- * - Invalidating a key of more than about 32 KiB clears the whole cache of the other nodes.
- *
- * **Gotchas**
- *
- * In these cases, a node can serve an old value for up to `maxAge`:
- *
- * - Something has written to your database without telling the cache.
- * - A write commits more than 5 seconds after `change` has returned, or after all the nodes that knew of it have stopped.
- * - A node stops between a write and its very first `invalidate`. To prevent that, use `change`, or let the shutdown wait for your
- *   requests.
- * - The network splits, and the node keeps running while neither the writer nor any member on the writer's side can reach it. The node
- *   catches up when it hears from the writer again, or when the next member joins it.
- * - The writer has had no link to the node since it started or was declared down, and no third node with a cache is connected to both.
+ * Once a write has returned, no member answers a later read with the old value. The reference has
+ * [the exact guarantee and its exceptions](https://github.com/gc-cluster/gc/blob/main/docs/reference/caches.md).
  *
  * @since 0.5.0
  */

@@ -1,52 +1,9 @@
 /**
  * Runs a job on one member at a time. That member is the leader, and is whichever one has been a candidate the longest.
  *
- * There is one leader, unless the network splits or a leader resumes after a long pause. The following rules also apply to the
- * leaders and schedules of `@gc/node`.
- *
- * **Elections**
- *
- * - A new candidate waits for `settle`, and then until it has tried to connect to each member that it has heard of. That second
- *   wait ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
- * - A node that is stopping, because it has had a signal, only becomes the leader if all other candidates are stopping too. It keeps a
- *   job that it is running until it leaves, but hands a schedule over as soon as no run is in progress.
- * - A new node doesn't become the leader while it has no other member and a peer refuses its cookie or
- *   runs an incompatible version of gc.
- * - After a pause of more than `suspectAfter`, a leader checks whether another node has taken over, and gives way to it. Scheduled
- *   runs, the timers of an Effect job and `leader.check()` wait for that check, but other code continues until the job is told to stop.
- * - If only the link between the leader and the next candidate is broken, the leader keeps the job, and starts it again itself
- *   after a failure. That candidate can't find out if you end the leader's candidacy, so there is then no leader until the link is
- *   back or the old leader's process exits.
- *
- * **Work that crashes its process**
- *
- * gc [quarantines a job or a scheduled run](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process)
- * if its leaders are declared down during the work, which an endless loop or a partition can cause too. The candidates keep the
- * count, and so does a schedule's `store`. Work that you start after checking `isSelf`, or in a listener, isn't quarantined.
- * During a quarantine, the candidate that started last becomes the leader.
- *
- * **How far a schedule has got**
- *
- * - The candidates tell each other about the runs, even if you store the last one. If a leader goes away within a second after a
- *   run, if all candidates restart at once, or if their clocks disagree, the successor only has the stored run to go
- *   by, and may repeat a later one.
- * - If no run is stored and no reachable candidate remembers one, the schedule doesn't catch up on earlier times. gc writes a starting
- *   time into an empty `store`. It can't write to `lastRun`, so let that return a time if no node may be up for the first run.
- * - Without a stored run, overdue runs can be skipped when a partition ends, or when a suspended node resumes alone.
- * - A changed `cron` or `timeZone` counts from when the old leader hands over, or from when the latest candidate joined if the leader
- *   crashes. After a restart of all candidates, only a `store` shows the change: with `lastRun`, the new expression catches up on its
- *   times since the last run.
- * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If there is no space, gc logs a
- *   warning, and the next leader may repeat or skip a run.
- *
- * **Cron expressions**
- *
- * - A range has to ascend, so write `22-23,0-2` instead of `22-2`. The exception is a range that ends on Sunday, such as
- *   `SAT-SUN`.
- * - If you restrict both the day of the month and the day of the week, either may match. Cron has one exception, which gc
- *   keeps: if one of the two fields begins with `*`, as a step can, both have to match.
- * - `L`, `5L` and `1#2` have to be the whole field, and the other of the two fields for days has to be `*` or `?`.
- * - There is no field for the year, so gc rejects AWS's syntax, such as `0 12 * * ? *`.
+ * There is one leader, unless the network splits or a leader resumes after a long pause. The reference has the
+ * [rules for elections and schedules](https://github.com/gc-cluster/gc/blob/main/docs/reference/leaders.md), and the
+ * [syntax of cron expressions](https://github.com/gc-cluster/gc/blob/main/docs/reference/cron.md).
  *
  * @since 0.1.0
  */
