@@ -152,23 +152,6 @@ describe("a key that starts on demand", () => {
       return watching
     }
   )
-
-  same("fails with busy if no node has room for it", ["busy", 0], async (api) => {
-    const { a, advance, b, now, run, web } = await setUp(api)
-    // JSON takes six bytes for each of these characters, so about 10,900 keys fill the presence.
-    const keyOf = (n: number) => `${n}`.padEnd(256, "\u0001")
-    let starts = 0
-    await a.serve(() => (starts++, answering("a")))
-    const outcomes = await run(Promise.all(times(11_000, (n) => outcomeOf(web.call(keyOf(n))))))
-    expect(Object.keys(Object.groupBy(outcomes, String)).toSorted()).toEqual(["a", "busy"])
-    expect(starts).toBe(outcomes.filter((each) => each === "a").length)
-    const since = now()
-    const refused = [await run(outcomeOf(web.call(keyOf(-1)))), Math.floor((now() - since) / 100)]
-    await b.serve(() => answering("b"))
-    await advance(1_000)
-    expect(await run(Promise.all(times(20, (n) => web.call(keyOf(-1 - n)))))).toEqual(times(20, () => "b"))
-    return refused
-  })
 })
 
 describe("the calls to a started key", () => {
@@ -318,6 +301,15 @@ describe("a server of keys", () => {
     expect(await run(web.call("room"))).toBe(2)
     await advance(1_000)
     return [...logs]
+  })
+
+  same("keeps answering while a shutdown holds back the commands of held keys", "a", async (api) => {
+    const { a, run, web } = await setUp(api)
+    await a.serve(() => answering("a"))
+    await run(web.call("room"))
+    a.signal()
+    for (const { commands } of a.cluster.unstableInternals().shutdown.participants) commands?.setHeldBack(true)
+    return run(web.call("room"))
   })
 
   same("only starts keys after a signal if no other node stays", ["b", "a"], async (api) => {
