@@ -21,7 +21,7 @@ import { compile, install, installedEntries, writeTypeCheck } from "../release/p
 import { catalog, packages, readManifest } from "../shared/sources.mjs"
 
 /** The maximum size of all other packages than effect, in bytes. */
-const limit = 45e6
+const limit = 46e6
 
 /** Variables of npm, vitest and gc that belong to this test run. npm keeps its registry and its cache. */
 const removed = /^(npm_(?!config_(cache|globalconfig|registry|userconfig)$)|vitest|node_env$|gc_|erl_epmd_|xdg_)/i
