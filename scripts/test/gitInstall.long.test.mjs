@@ -82,7 +82,7 @@ describe("npm install of the repository", () => {
     expect(copies.map(([, { version }]) => version)).toEqual([nextMinor])
   })
 
-  it("installs all packages, and less than 45 MB beside effect", () => {
+  it("installs all packages, and less than 46 MB beside effect", () => {
     const modules = join(project, "node_modules")
     expect(readdirSync(join(modules, ".bin"))).toEqual(["gcluster"])
     expect(readdirSync(join(modules, "@gc")).map((name) => `@gc/${name}`)).toEqual(
