@@ -2,9 +2,12 @@ import { type ShutdownTimers, timersOfClock } from "@gc/core/unstable/Node"
 import type * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 
+/** The longest delay of Node's timers, in milliseconds, which no test outlasts. */
+const maxDelay = 2 ** 31 - 1
+
 const sleepInRealTime = (millis: number): Effect.Effect<void> =>
   Effect.callback<void>((resume) => {
-    const timer = setTimeout(() => resume(Effect.void), millis)
+    const timer = setTimeout(() => resume(Effect.void), Math.min(millis, maxDelay))
     return Effect.sync(() => clearTimeout(timer))
   })
 
