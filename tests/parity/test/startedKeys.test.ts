@@ -1,4 +1,5 @@
 /** The life of a key that starts on demand. */
+import { Effect } from "effect"
 import { describe, expect } from "vitest"
 import { hang, keyFixture, type Start } from "./support/keys.ts"
 import { type Api, logged, same } from "./support/situations.ts"
@@ -343,6 +344,36 @@ describe("a server of keys", () => {
       return [saved, Math.floor((now() - since) / 1_000)]
     })
   }
+
+  same("fails a call immediately that the last server makes as it leaves", ["notSent", 0], async (api) => {
+    const { a, advance, now, run, sleep } = await setUp(api)
+    await a.serve(() => answering("a"))
+    await advance(100)
+    const work = sleep(500).then(async () => ({ since: now(), outcome: await outcomeOf(a.call("room")), until: now() }))
+    const { shutdown } = a.cluster.unstableInternals()
+    shutdown.join({ finish: shutdown.waitFor(Effect.promise(() => work)) })
+    await run(a.leave())
+    const { outcome, since, until } = await work
+    return [outcome, until - since]
+  })
+
+  same("leaves the calls to other registries alone when it closes on a node that stays", "user", async (api) => {
+    const { a, b, run, sleep } = await setUp(api)
+    const [users, served] = await run(Promise.all([a.open("users"), b.open("users")]))
+    await served.serve(async () => (await sleep(7_000), answering("user")))
+    const server = await a.serve(() => ({ handle: () => 1, stop: () => sleep(9_000) }), { stopTimeout: 10_000 })
+    await run(a.call("room"))
+    return (await run(Promise.all([users.call("ann"), server.close()])))[0]
+  })
+
+  same("waits for a stop without a limit if stopTimeout is Infinity", ["saved"], async (api) => {
+    const { a, events, run, sleep } = await setUp(api)
+    const stop = async () => (await sleep(100_000), events.push("saved"))
+    await a.serve(() => ({ handle: () => 1, stop }), { stopTimeout: Infinity })
+    await run(a.call("room"))
+    await run(a.stop())
+    return [...events]
+  })
 
   same("lets two stops save that call each other's keys", ["one", "two"], async (api) => {
     const { a, b, events, run, sleep, web } = await setUp(api)

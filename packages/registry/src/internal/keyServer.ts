@@ -207,7 +207,7 @@ export class KeyServer {
   }
 
   #closeOnce(): Effect.Effect<void> {
-    const { calls, onClosed } = this.#parts
+    const { calls, onClosed, startName } = this.#parts
     const { abandoned, failedStops, idle, starting, stopping } = this.#keyParts
     this.#isClosing = true
     this.#claims.close()
@@ -215,7 +215,7 @@ export class KeyServer {
     for (const key of this.#keys.values()) key.shutDown()
     const stopped = Effect.suspend(() => {
       if (this.#keys.size === 0) return Effect.void
-      const limiting = Effect.interruptible(limitWaitsForStarts(calls, this.#stopTimeout / 2))
+      const limiting = Effect.interruptible(limitWaitsForStarts(calls, startName, this.#stopTimeout / 2))
       return Effect.raceFirst(Effect.andThen(this.#awaitWork, this.#awaitStops), limiting)
     })
     return Effect.map(calls.node.shutdown.asWork(Effect.andThen(this.#withdraw, stopped)), () => {

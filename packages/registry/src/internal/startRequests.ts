@@ -13,6 +13,8 @@ import { startAnswer } from "./wire.ts"
 /** How long a request waits before it is repeated, in milliseconds. */
 const retryDelay = 100
 
+const noServer = "no node is left that could start the key"
+
 interface Keyed {
   readonly key: string
 }
@@ -67,19 +69,23 @@ class StartCall<A extends Keyed> extends Call {
 }
 
 /** The requests of all open registries of each node. */
-const ofNodes = new WeakMap<Calls, Set<Pick<StartRequests<never>, "giveUp">>>()
+const ofNodes = new WeakMap<Calls, Set<Pick<StartRequests<never>, "giveUp" | "startName">>>()
 
 /**
  * Runs while a node stops its keys, because a handler or a `stop` may be calling another key, in any registry. It fails such calls
  * if no node can start their key. Since two stops can also wait for each other's keys, it fails the rest after `patience` milliseconds.
+ * On a node that goes on running, that only applies to the registry with `startName`, whose server is closing.
  */
-export const limitWaitsForStarts = (calls: Calls, patience: number): Effect.Effect<never> =>
+export const limitWaitsForStarts = (calls: Calls, startName: string, patience: number): Effect.Effect<never> =>
   Effect.suspend(() => {
-    const { now } = calls.node
+    const { now, shutdown } = calls.node
     const beganAt = now()
     const check = (): void => {
       const overdue = now() - patience
-      for (const requests of ofNodes.get(calls) ?? []) requests.giveUp(overdue >= beganAt ? overdue : -Infinity)
+      for (const requests of ofNodes.get(calls) ?? []) {
+        const isLimited = overdue >= beganAt && (shutdown.isStopping || requests.startName === startName)
+        requests.giveUp(isLimited ? overdue : -Infinity)
+      }
     }
     return Effect.forever(Effect.map(Effect.sleep(retryDelay), check))
   })
@@ -95,6 +101,10 @@ export class StartRequests<A extends Keyed> {
     this.#parts = parts
     this.#retries = new Deadlines(parts.calls.node, retryDelay, (request) => this.#ask(request))
     ofNodes.getOrInsertComputed(parts.calls, () => new Set()).add(this)
+  }
+
+  get startName(): string {
+    return this.#parts.startName
   }
 
   /** Looks for a member that serves the registry. Returns `true` if there is one for the first time. */
@@ -126,7 +136,7 @@ export class StartRequests<A extends Keyed> {
   /** Fails the requests that were made until that time, or all of them if no node is left that starts keys. */
   giveUp(until: number): void {
     const hasServers = this.#hasServers
-    const why = hasServers ? "the key has not started in time" : "no node is left that could start the key"
+    const why = hasServers ? "the key has not started in time" : noServer
     for (const { since, subject } of Array.from(this.#requests.values())) {
       if (hasServers && since > until) return
       this.delete(subject)
@@ -189,6 +199,10 @@ export class StartRequests<A extends Keyed> {
       refused.length === 0 ? servers : servers.filter((each) => !refused.includes(each))
     )
     if (node !== undefined) return calls.start((request.call = new StartCall(this.#parts, node, request, this)))
+    // The node's last work would otherwise wait until it is cut off.
+    if (calls.node.shutdown.isLeaving && !this.#hasServers) {
+      return this.#fail(request, { reason: "notSent", node: "", detail: `this node is leaving, and ${noServer}` })
+    }
     if (full === undefined) return this.#wait(request)
     const detail = "no node that serves the registry has room for another key; add nodes, or lower idleTimeout"
     this.#fail(request, { reason: "busy", node: full, detail })

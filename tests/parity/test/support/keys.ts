@@ -126,6 +126,7 @@ export interface KeyNode {
   readonly signal: () => void
   /** Shuts down in the order of its API: plain Node leaves first, and Effect closes its layers first. */
   readonly stop: () => Promise<void>
+  readonly leave: () => Promise<void>
   readonly kill: () => void
 }
 
@@ -195,6 +196,7 @@ export const keyFixture = async (links: { seed?: number; latency?: number; jitte
         if (plain !== undefined) await perform(cluster.leave)
         await perform(Scope.close(scope, Exit.void))
       },
+      leave: () => perform(cluster.leave),
       kill: () => act(network.kill((killed.add(host), host)))
     }
   }
