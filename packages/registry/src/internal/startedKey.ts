@@ -24,7 +24,7 @@ export type StopReason = "idle" | "closed" | "shutdown" | "replaced"
 export type Reply = (call: Served) => void
 
 /** How an API tells the engine what the app's functions have done. Whatever comes too late is ignored. */
-export interface KeyEvents {
+interface KeyEvents {
   onStarted(accept: Accept): void
   /** `reply` sends the app's error to a caller. */
   onStartFailed(reply: Reply): void

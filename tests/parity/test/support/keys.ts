@@ -33,7 +33,7 @@ import { VirtualTime } from "../../../../packages/node/src/internal/testing/virt
 import { makeLog } from "./logs.ts"
 import type { Api } from "./situations.ts"
 
-export interface Started {
+interface Started {
   /** The input `"watch"` asks for a stream. Like a query, the handler goes on after a cancellation. */
   handle(input: unknown): unknown
   readonly stop: (reason: StopReason) => unknown
