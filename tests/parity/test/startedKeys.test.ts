@@ -122,6 +122,16 @@ describe("a key that starts on demand", () => {
     return answer
   })
 
+  same("counts its start once, and its cut-off streams as no failures", [1, 0], async (api) => {
+    const { a, b, run, web } = await setUp(api)
+    await a.serve((_, { close }) => ({ handle: (input) => (input === "watch" ? watch() : close()), stop: () => {} }))
+    await run(Promise.all([b, web].map((from) => from.watch("room")[Symbol.asyncIterator]().next())))
+    await run(web.call("room"))
+    const rows = a.cluster.unstableInternals().tools.readRows().calls
+    const rowOf = (name: string) => rows.find((row) => row.name === name)
+    return [rowOf("call.key-starts.rooms")?.answered, rowOf("call.registry.rooms")?.failed]
+  })
+
   same("fails its callers if its start closes it", ["notSent", ["closed"]], async (api) => {
     const { a, advance, events, run, web } = await setUp(api)
     await a.serve((_, { close }) => (close(), { handle: () => "here", stop: (why) => events.push(why) }))
