@@ -51,9 +51,10 @@ sockets.on("connection", (socket, { url }) => {
   if (room === undefined) return socket.close(1008)
   const closed = new AbortController()
   socket.on("close", () => closed.abort())
-  socket.on("message", async (move) =>
-    send(socket, await play(room, String(move)))
-  )
+  socket.on("message", (move) => {
+    const answer = play(room, String(move))
+    cluster.waitUntil(answer.then((message) => send(socket, message)))
+  })
   void follow(socket, room, Number(after), closed.signal)
 })
 cluster.closeOnShutdown(server.listen(process.argv[2] ?? 3000, "127.0.0.1"))

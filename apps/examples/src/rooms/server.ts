@@ -3,7 +3,7 @@ import * as PgClient from "@effect/sql-pg/PgClient"
 import { Cluster, Program, Readiness } from "@gc/core"
 import * as Epmd from "@gc/discovery-epmd"
 import * as Tcp from "@gc/transport-tcp"
-import { Config, Effect, Layer, Schedule, Stream } from "effect"
+import { Cause, Config, Effect, Layer, Schedule, Stream } from "effect"
 import { HttpRouter, HttpServerResponse } from "effect/http"
 import { Socket } from "effect/socket"
 import { createServer } from "node:http"
@@ -23,7 +23,9 @@ const attend = Effect.fn(
       )
     )
     yield* follow.pipe(
-      Effect.catchCause((cause) => Effect.logInfo("resuming", cause)),
+      Effect.catchCause((cause) =>
+        Effect.logInfo(`resuming: ${String(Cause.squash(cause))}`)
+      ),
       Effect.repeat(Schedule.spaced("250 millis")),
       Effect.forkScoped
     )
