@@ -89,14 +89,15 @@ describe("gcluster members", () => {
     }
   })
 
-  it("reads gc.json with --via, unless a flag describes the cluster", async () => {
+  it("reads gc.json with --via, unless a flag or GC_CLUSTER describes the cluster", async () => {
     const { ports } = await startNodes(place, "a")
     const via = ["members", "--via", `127.0.0.1:${ports[0]}`, "--json"]
     writeFile(place, "gc", { cluster: "orders", cookie })
     const byFile = await place.run(via)
     writeFile(place, "gc", { cluster: "other", security: "plain" })
     const byFlag = await place.run([...via, "--cluster", "orders"], { GC_COOKIE: cookie })
-    for (const { code, stderr, stdout } of [byFile, byFlag]) {
+    const byVariable = await place.run(via, { GC_CLUSTER: "orders", GC_COOKIE: cookie })
+    for (const { code, stderr, stdout } of [byFile, byFlag, byVariable]) {
       assert.strictEqual(code, 0, stderr)
       assert.deepStrictEqual(names(stdout), ["a@127.0.0.1"])
     }
