@@ -159,6 +159,13 @@ describe("the figures of a cluster", () => {
     expect(firstAlarm(-3_600_000, 10)).toBe(4)
   })
 
+  it("show a node as overloaded for a block that lasts long beyond its start", () => {
+    const history = new Rates.History()
+    history.add(a, report(8), 8_000, 8_000)
+    history.add(a, report(29, { busyTime: 20_000, stalledTime: 20_000 }), 29_000, 29_000)
+    expect(history.figuresOf([a], 29_000).problems).toMatchObject([{ kind: "overloaded" }])
+  })
+
   it("show a node as overloaded after it has stalled for 38 s between two reports", () => {
     const history = new Rates.History()
     history.add(a, report(0), 0)

@@ -67,7 +67,11 @@ export class History {
       const known = this.#nodes.get(member.instance)
       const reports = known === undefined || now - known.receivedAt > maxReportAge ? [] : known.reports
       const earlier = reports.slice(0, -1)
-      const afterStart = earlier.find(({ at }) => at >= (known?.startedAt ?? -Infinity))
+      const startedAt = known?.startedAt ?? -Infinity
+      // A blocked node sends no report, so a long block that has begun during its start is only seen from the report before it.
+      const afterStart = earlier.find(
+        ({ at }, index) => at >= startedAt || (reports[index + 1]?.at ?? at) > startedAt + startTime / 2
+      )
       return { member, first: earlier[0], afterStart, last: reports.at(-1) }
     })
     const rows = rowsOf(samples)
