@@ -619,7 +619,10 @@ describe("a failing source of the server's own discovery", () => {
     assert.deepStrictEqual([9_999, 10_000].map(countAt(overview)), [0, 1])
   })
 
-  it.each([failed, { ...failed, partial: [] }])(
+  // A discovery that wraps another passes on errors with the other's name.
+  const wrapped = { ...failed, error: new DiscoveryError({ source: "inner", reason: error.reason }) }
+
+  it.each([failed, { ...failed, partial: [] }, wrapped])(
     "is only shown beside nodes after 30 seconds without a success",
     (lookup) => {
       const overview = meshOf("a")

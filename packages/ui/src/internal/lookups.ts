@@ -10,7 +10,7 @@ const minOutage = 30_000
 export class FailedLookups {
   readonly #failing = new Map<string, FailingSource>()
 
-  onFailure({ code = "", reason, source }: DiscoveryError, at: number): void {
+  onFailure(source: string, { code = "", reason }: DiscoveryError, at: number): void {
     const own = "remedy" in reason ? reason.remedy : undefined
     const remedy = own ?? (Reason.isReason(code) ? Reason.explain(code).remedy : "run gcluster doctor to find out why")
     // The error may end with its fix, which the page shows on a line of its own.

@@ -186,10 +186,10 @@ export class Overview {
   }
 
   /** Handles a failed lookup. If the source has rejected a node, that is shown until its next list of peers. */
-  onLookupFailed({ error, partial }: Unknown, since: number): void {
-    const { code, reason, source } = error
+  onLookupFailed({ error, partial, source }: Unknown, since: number): void {
+    const { code, reason } = error
     if (partial !== undefined) this.#list(source, partial)
-    if (code !== "wrong_cookie" && code !== "wrong_clock") return this.#lookups.onFailure(error, since)
+    if (code !== "wrong_cookie" && code !== "wrong_clock") return this.#lookups.onFailure(source, error, since)
     this.#lookups.onSuccess(source)
     const cause = { ...causeOf(code), why: `${reason.message}.` }
     this.#rejected.set(source, { was: "never", since, ...cause, sources: [source], addresses: [] })
