@@ -56,6 +56,7 @@ describe("a failing job", { timeout: 300_000 }, () => {
     await old.child.stop()
     const row = /^importer\|.* seen since [\d:]+\|1\|[\d:]+$/
     await says(page, "#jobs tbody tr.soft", row)
+    await says(page, "h1", /importer last failed on .*, which is gone/)
     await stopsSaying(page, "importer")
     expect(Date.now() - failedAt).toBeGreaterThanOrEqual(60_000)
     await says(page, "#jobs tbody tr:not(.soft)", row)

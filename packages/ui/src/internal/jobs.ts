@@ -10,9 +10,14 @@ import type { Absent, Job, Schedule } from "./update.ts"
 const describeFailure = (
   name: string,
   failure: Failure,
-  reports: ReadonlyMap<string, JobReport>
+  reports: ReadonlyMap<string, JobReport>,
+  members: ReadonlyMap<string, Member>
 ): NonNullable<Job["failure"]> => {
-  const problem = failingJobOf(name, failure, reports)
+  // The nodes that have replaced it in a deploy may have a version without the bug.
+  const problem = {
+    ...failingJobOf(name, failure, reports),
+    ...(!members.has(failure.node) && { isGone: true as const })
+  }
   return { nodes: problem.nodes, ...(failure.due !== undefined && { isOfRun: true }), ...wordsOf(problem) }
 }
 
@@ -110,7 +115,7 @@ export class Jobs {
         ...(unknown.length > 0 && { unknown }),
         ...(isProblem && { leaderless: { since: lostAt, lost } }),
         ...(hasLeft && { departure: { node: lastCandidate, since: lostAt, expiresAt } }),
-        ...(failure && { failure: describeFailure(name, failure, reports) }),
+        ...(failure && { failure: describeFailure(name, failure, reports, members) }),
         ...(failedAt !== undefined && { failedAt, ...(leaderSince !== undefined && { leaderSince }) }),
         ...(schedule && { schedule })
       }

@@ -118,6 +118,8 @@ interface FailingJob {
   readonly period: number
   /** Set if a schedule hasn't run since it has got another version. */
   readonly versions?: NonNullable<JobStatus["failure"]>["versions"]
+  /** Set if the node of the failure is no member any more. */
+  readonly isGone?: true
   readonly nodes: ReadonlyArray<string>
 }
 
@@ -418,7 +420,10 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
   }
   if (problem.kind === "failingJob") {
     const detail = `The latest run of the job ${problem.name} failed on ${where}.`
-    return { headline: `${problem.name} is failing on ${where}`, detail, fix: "Find the error in that node's log." }
+    const headline = problem.isGone
+      ? `${problem.name} last failed on ${where}, which is gone`
+      : `${problem.name} is failing on ${where}`
+    return { headline, detail, fix: "Find the error in that node's log." }
   }
   const [why, fix] = lossWords(problem.cause, where)
   const isChannel = problem.kind === "discarding" && !/^(?:call|rpc)\./.test(problem.name)
