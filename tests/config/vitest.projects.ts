@@ -36,7 +36,7 @@ export const common: TestUserConfig = {
   exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
   setupFiles: [
     ...(process.platform === "win32" ? ["tests/config/vitest.windows.ts"] : []),
-    ...(process.env["TEST_COSTS"] ? ["tests/config/vitest.costs.ts"] : [])
+    ...(process.env["TEST_COSTS"] ? [join(import.meta.dirname, "vitest.costs.ts")] : [])
   ]
 }
 
