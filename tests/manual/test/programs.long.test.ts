@@ -82,7 +82,7 @@ describe("the programs in the documents and examples", { concurrent: true }, () 
   it.live.each(cases)("%s exits cleanly on %s when it runs as PID 1", ([, signal, program]) =>
     Effect.gen(function* () {
       const running = yield* run(program, yield* makeHome(), asFirst)
-      yield* running.matched(/joined the cluster|http:\/\/127/)
+      yield* running.matched(/joined the cluster|^Up: |http:\/\/127/m)
       const first = firstOf(running.child.pid)
       assert(first !== undefined)
       process.kill(first, signal)
