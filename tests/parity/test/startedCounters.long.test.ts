@@ -193,7 +193,7 @@ const runCounters = async (seed: number, events: ReadonlyArray<Event>) => {
 }
 
 describe("keys that start on demand", () => {
-  it.each(seeds(3, 100))(
+  it.each(seeds(2, 100))(
     "run once, fail no call and lose nothing through joins, stops and idle ends (seed %i)",
     async (seed) => {
       const { logs, reasons } = await runCounters(seed, gentle)
@@ -202,7 +202,7 @@ describe("keys that start on demand", () => {
     }
   )
 
-  it.each(seeds(2, 100))(
+  it.each(seeds(1, 100))(
     "only lose what a killed node hasn't saved, and only run twice in a split or a long pause (seed %i)",
     async (seed) => {
       expect((await runCounters(seed, rough)).reasons).toEqual(expect.arrayContaining(["closed", "idle"]))

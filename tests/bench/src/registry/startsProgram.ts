@@ -26,7 +26,7 @@ let lastKey = 0
 const newKeys = (length: number): ReadonlyArray<string> => Array.from({ length }, () => `room-${++lastKey}`)
 
 const [held, started, entities] = [await api.held("held"), await api.started("started"), await api.entities?.()]
-const keys = newKeys(1_000)
+const keys = newKeys(fewKeys / 5)
 await held.holdAndCall(keys, 50)
 const callers = { held: held.call, started: started.call, ...(entities && { entity: entities }) }
 const costs: Array<Cost> = []
