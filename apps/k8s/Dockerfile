@@ -4,7 +4,7 @@ WORKDIR /app
 COPY package.json pnpm-lock.yaml pnpm-workspace.yaml ./
 COPY packages packages
 COPY apps/k8s apps/k8s
-RUN npx --yes pnpm@12.31.0 install --frozen-lockfile --prod --no-optional --shamefully-hoist --filter-prod "@gc/k8s..."
+RUN npx --yes pnpm@12.32.0 install --frozen-lockfile --prod --no-optional --shamefully-hoist --filter-prod "@gc/k8s..."
 
 FROM node:26-slim
 ENV NODE_ENV=production
