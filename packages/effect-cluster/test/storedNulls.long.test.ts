@@ -26,6 +26,11 @@ const Rename = Workflow.make("Rename", {
   success: Schema.String,
   idempotencyKey: ({ id }) => id
 })
+const RenameSome = Workflow.make("RenameSome", {
+  payload: Nick.check(Schema.isMinProperties(1)),
+  success: Schema.String,
+  idempotencyKey: ({ nick }) => String(nick)
+})
 const Lookup = Workflow.make("Lookup", { payload: {}, success: Schema.String, idempotencyKey: () => "" })
 
 const show = (value: typeof Nick.Type) => Effect.succeed(String(value.nick))
@@ -38,6 +43,7 @@ const AppLive = Layer.mergeAll(
     Read: () => unchanged
   }),
   Rename.toLayer(show),
+  RenameSome.toLayer(show),
   Lookup.toLayer(() => Effect.flatMap(Activity.make({ name: "read", success: Nick, execute: unchanged }), show))
 )
 
@@ -62,7 +68,8 @@ const ada = Effect.map(Profile.client, (profile) => profile("ada"))
 
 describe.for([
   ["a persisted message", (nick?: string | null) => Effect.flatMap(ada, ({ Change }) => Change({ nick }))],
-  ["a workflow", (nick?: string | null) => Rename.execute({ id: String(nick), nick })]
+  ["a workflow", (nick?: string | null) => Rename.execute({ id: String(nick), nick })],
+  ["a workflow that counts its fields", (nick?: string | null) => RenameSome.execute({ nick })]
 ] as const)("undefined in the payload of %s arrives as null", ([, send]) => {
   const sendAll = Effect.forEach(nicks, (each) => send(each))
 

@@ -38,6 +38,7 @@ import { sharedResults } from "./sharedResults.ts"
 import { skippedCompensations } from "./skippedCompensations.ts"
 import { staleClaims } from "./staleClaims.ts"
 import { startingEntities } from "./startingEntities.ts"
+import { storedNulls } from "./storedNulls.ts"
 import { stuckWakes } from "./stuckWakes.ts"
 import { throwingCalls } from "./throwingCalls.ts"
 import { unreadableMessages } from "./unreadableMessages.ts"
@@ -64,7 +65,8 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
     lateChildren,
     stuckWakes,
     refusedCalls,
-    repeatedNames
+    repeatedNames,
+    storedNulls
   ],
   /** An entity has one copy at a time, whose setup and handlers hold up no other entity. */
   entities: [loadingEntities, startingEntities, overlappingCopies, throwingCalls]
