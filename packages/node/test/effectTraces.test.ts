@@ -100,12 +100,7 @@ it("the handler of a key runs in its caller's trace, and never in that of its ho
   )
   onTestFinished(() => runtime.dispose())
   const rooms = await runtime.runPromise(Rooms)
-  const currentTrace = Effect.orDie(
-    Effect.withSpan(
-      Effect.map(Effect.currentSpan, ({ traceId }) => traceId),
-      "move"
-    )
-  )
+  const currentTrace = Effect.orDie(Effect.map(Effect.currentSpan, ({ traceId }) => traceId))
   const hold = Effect.withSpan(
     Effect.andThen(
       rooms.hold("effect", () => currentTrace),

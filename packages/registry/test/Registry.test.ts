@@ -37,6 +37,16 @@ describe("a registry", () => {
     })
   )
 
+  it.effect("gives a handler a span of its own if its hold began in one, even without a tracer", () =>
+    Effect.gen(function* () {
+      const { a, b, run } = yield* setUp
+      const spanName = Effect.orDie(Effect.map(Effect.currentSpan, ({ name }) => name))
+      yield* a.hold("door", () => spanName).pipe(Effect.withSpan("connect"))
+      assert.strictEqual(yield* run(b.call("door", "who")), "registry.devices")
+      assert.strictEqual(yield* run(Effect.withSpan(b.call("door", "who"), "request")), "registry.devices")
+    })
+  )
+
   it.effect("says that nobody held a key, or that a key is invalid", () =>
     Effect.gen(function* () {
       const { b, run } = yield* setUp

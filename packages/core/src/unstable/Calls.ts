@@ -9,6 +9,7 @@ export { type Calls, callsOf, startWaitingCalls } from "../calls/internal/calls.
 export { Served } from "../calls/internal/served.ts"
 export {
   cancellationOf,
+  isTraced,
   propagatedSpan,
   serverAttributes,
   spanOfHeader,

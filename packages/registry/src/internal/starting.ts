@@ -22,7 +22,7 @@ interface Parts extends Omit<Handling, "handler" | "run"> {
 }
 
 export const startWith =
-  ({ codecs, maxMessageSize, name, registry, services }: Parts, start: AppStart): Start =>
+  ({ codecs, hasSpans, maxMessageSize, name, registry, services }: Parts, start: AppStart): Start =>
   (key, events) => {
     const scope = Scope.makeUnsafe()
     const run = Effect.runForkWith(Context.add(services, Scope.Scope, scope))
@@ -45,7 +45,7 @@ export const startWith =
       }
       const own = (started = exit.value as AnyStarted)
       const handler: Handling["handler"] = (input, context) => own.handle(input, context)
-      events.onStarted(acceptWith({ codecs, maxMessageSize, name, run, handler }))
+      events.onStarted(acceptWith({ codecs, maxMessageSize, name, run, handler, hasSpans }))
     })
     return {
       stop: (reason) => {
