@@ -47,6 +47,19 @@ const setUp = Effect.gen(function* () {
 })
 
 describe("layerServer", () => {
+  it.effect("runs start, handle and stop in spans of their own if it is built in one", () =>
+    Effect.gen(function* () {
+      const { nodes, run } = yield* TestNodes.make(["server"])
+      const names: Array<string> = []
+      const note = Effect.orDie(Effect.map(Effect.currentSpan, ({ name }) => names.push(name)))
+      const server = Rooms.layerServer(() => Effect.as(note, { handle: () => note, stop: () => note }))
+      const rooms = Context.get(yield* nodes.server.build(Layer.withSpan(server, "boot")), Rooms)
+      yield* run(rooms.call("chess", 1))
+      yield* run(nodes.server.stop)
+      assert.deepStrictEqual(names, ["registry.rooms start", "registry.rooms", "registry.rooms stop"])
+    })
+  )
+
   it("needs the services of start, handle and stop, while a caller needs none of them", () => {
     expectTypeOf<Layer.Services<typeof RoomsLive>>().toEqualTypeOf<Cluster | Scores | Bonus | Events>()
     expectTypeOf<Layer.Services<typeof Rooms.layer>>().toEqualTypeOf<Cluster>()

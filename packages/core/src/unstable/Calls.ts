@@ -9,7 +9,6 @@ export { type Calls, callsOf, startWaitingCalls } from "../calls/internal/calls.
 export { Served } from "../calls/internal/served.ts"
 export {
   cancellationOf,
-  isTraced,
   propagatedSpan,
   serverAttributes,
   spanOfHeader,
@@ -18,3 +17,4 @@ export {
 export { discardAnswer } from "../calls/internal/unreadableAnswers.ts"
 export { Call, type Failure, maxApart, maxCalls, mayHaveRun } from "../calls/protocol/call.ts"
 export { serverOfKey } from "../calls/protocol/rendezvous.ts"
+export { isTraced } from "../cluster/internal/channel/spans.ts"

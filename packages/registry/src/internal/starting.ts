@@ -27,11 +27,13 @@ export const startWith =
     const scope = Scope.makeUnsafe()
     const run = Effect.runForkWith(Context.add(services, Scope.Scope, scope))
     let started: AnyStarted | undefined
+    const inSpan = <A, E>(step: string, effect: Effect.Effect<A, E>): Effect.Effect<A, E> =>
+      hasSpans ? Effect.withSpan(effect, `${name} ${step}`, { captureStackTrace: false }) : effect
     const checked = Effect.flatMap(
       Effect.suspend(() => start(key, { close: Effect.sync(() => events.close()) })),
       (given) => (isStarted(given) ? Effect.succeed(given) : Effect.die(new TypeError(startedText(registry))))
     )
-    const starting = Effect.onError(checked, (cause) => Scope.close(scope, Exit.failCause(cause)))
+    const starting = Effect.onError(inSpan("start", checked), (cause) => Scope.close(scope, Exit.failCause(cause)))
     let fiber: Fiber.Fiber<unknown, unknown> = withoutContext(run<AnyStarted, unknown>, starting)
     fiber.addObserver((exit) => {
       if (Exit.isFailure(exit)) {
@@ -52,7 +54,7 @@ export const startWith =
         const stopping = Effect.suspend(() => started?.stop(reason) ?? Effect.void)
         fiber = withoutContext(
           run<unknown, unknown>,
-          Effect.onExit(stopping, (exit) => Scope.close(scope, exit))
+          Effect.onExit(inSpan("stop", stopping), (exit) => Scope.close(scope, exit))
         )
         fiber.addObserver((exit) => events.onStopped(Exit.isFailure(exit) ? exit.cause : undefined))
       },

@@ -8,12 +8,6 @@ import * as References from "effect/References"
 import * as Tracer from "effect/Tracer"
 import type { Served } from "./served.ts"
 
-let defaultTracer: Tracer.Tracer | undefined
-
-/** Whether a tracer records the spans of a fiber. Effect's default tracer drops them, so gc can save the cost of its own. */
-export const isTraced = (fiber: Fiber.Fiber<unknown, unknown>): boolean =>
-  fiber.getRef(Tracer.Tracer) !== (defaultTracer ??= Context.get(Context.empty(), Tracer.Tracer))
-
 /** Returns the span that a fiber's calls continue, unless the app has turned propagation off. These are the rules of `RpcClient`. */
 export const propagatedSpan = (fiber: Fiber.Fiber<unknown, unknown>): Tracer.AnySpan | undefined => {
   const span = Context.getOrUndefined(fiber.context, Tracer.ParentSpan)

@@ -2,9 +2,13 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
 import * as Tracer from "effect/Tracer"
-import { isTraced } from "../../../calls/internal/spans.ts"
 import type { Message } from "../types/channel.ts"
 import type { SpanContext } from "../../../protocol/wire/linkFrames.ts"
+
+const defaultTracer = Context.get(Context.empty(), Tracer.Tracer)
+
+/** Whether a tracer records the spans of a fiber. Effect's default tracer drops them, so gc can save the cost of its own. */
+export const isTraced = (fiber: Fiber.Fiber<unknown, unknown>): boolean => fiber.getRef(Tracer.Tracer) !== defaultTracer
 
 const traceDigits = /^[\da-f]{32}$/
 const spanDigits = /^[\da-f]{16}$/
