@@ -1,5 +1,6 @@
 /** Follows the manual's page on nginx, with the servers of both app guides. */
 import { assert, describe, it } from "@effect/vitest"
+import { sized } from "@gc/harness/size"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { get } from "node:http"
@@ -9,12 +10,14 @@ import { effectApp, manualConfiguration, nodeApp, startSite } from "./support/be
 import { rollingDeploys } from "./support/rollingDeploys.ts"
 
 describe("rolling deploys behind nginx", { concurrent: true, timeout: 600_000 }, () => {
-  it.live.each([effectApp, nodeApp])("run each of 10,000 POSTs once: $name", (app) =>
+  it.live.each([effectApp, nodeApp])("run each POST once: $name", (app) =>
     Effect.gen(function* () {
-      const { failures, lost, passedOn, repeated } = yield* rollingDeploys(app, manualConfiguration, 10_000)
+      const posts = sized(1_500, 10_000)
+      const { failures, gaps, lost, passedOn, repeated } = yield* rollingDeploys(app, manualConfiguration, posts)
       assert.deepStrictEqual(
         { failures, lost, passedOn, repeated },
-        { failures: [], lost: 0, passedOn: 0, repeated: 0 }
+        { failures: [], lost: 0, passedOn: 0, repeated: 0 },
+        `the node that counts the runs has had ${gaps} gaps`
       )
     })
   )

@@ -15,6 +15,8 @@ export interface Outcome {
   readonly failures: ReadonlyArray<string>
   /** The POSTs that failed, or whose handler never ran. */
   readonly lost: number
+  /** How often the counting node may have missed a run, as it does if it or a server stalls for seconds. */
+  readonly gaps: number
   /** The POSTs whose handler ran more than once. */
   readonly repeated: number
   /** The POSTs for which nginx tried more than one server. */
@@ -58,11 +60,13 @@ const countRuns = Effect.fnUntraced(function* (epmdPort: number) {
     (joined) => Effect.promise(() => joined.leave())
   )
   const runs = new Map<unknown, number>()
+  const missed = { gaps: 0 }
   for (let room = 0; room < clients; room++) {
     const subscription = yield* Effect.promise(() => cluster.topics("feed").subscribe(`room-${room}`))
     subscription.on("message", ({ message }) => runs.set(message, (runs.get(message) ?? 0) + 1))
+    subscription.on("gap", () => missed.gaps++)
   }
-  return { cluster, runs }
+  return { cluster, missed, runs }
 })
 
 /** Keeps posting and deploying until `posts` have been sent and every server has been replaced. */
@@ -72,7 +76,7 @@ export const rollingDeploys = Effect.fnUntraced(function* (
   posts: number
 ): Effect.fn.Return<Outcome, never, Scope.Scope> {
   const { accessLog, epmdPort, port, ports, startServer } = yield* startSite(app, configuration)
-  const { cluster, runs } = yield* countRuns(epmdPort)
+  const { cluster, missed, runs } = yield* countRuns(epmdPort)
   const servers = yield* Effect.forEach(ports, startServer)
   const stop = Effect.fnUntraced(function* ({ child }: Started) {
     child.signal("SIGTERM")
@@ -115,6 +119,7 @@ export const rollingDeploys = Effect.fnUntraced(function* (
     sent: statuses.length,
     failures: statuses.filter((status) => status !== "200"),
     lost: statuses.filter((status, index) => status !== "200" || !runs.has(String(index + 1))).length,
+    gaps: missed.gaps,
     repeated: [...runs.values()].filter((count) => count > 1).length,
     passedOn: readFileSync(accessLog, "utf8").match(/^POST .*,/gm)?.length ?? 0,
     restarts
