@@ -9,10 +9,7 @@ const alone = [
   ...inFolder(sized([], ["apps/entities/test/faults.long.test.ts"]))
 ]
 
-/**
- * These tests start no process and open no socket. Like the quick tests, they share workers, which load effect and core only once.
- * `.ci/run` gives them the CPU that the interop tests leave, so they must have no deadline in real time.
- */
+/** These tests start no process and open no socket. Like the quick tests, they share workers, which load effect and core only once. */
 const inMemory = [
   "packages/core/test/**/protocol/**/!(frameDecoder).long.test.ts",
   "tests/core/test/**/!(alone).long.test.ts",
@@ -31,9 +28,7 @@ export default defineConfig({
         include: inFolder(inMemory),
         exclude: alone,
         isolate: false,
-        maxWorkers: 4,
-        // This only has to end a test that hangs.
-        testTimeout: 1_800_000
+        maxWorkers: 4
       }),
       project("together", 2, {
         include: [`${folder}/test/**/*.long.test.{ts,mjs}`],

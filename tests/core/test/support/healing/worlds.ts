@@ -97,6 +97,7 @@ const shrink = async (plan: Plan, problem: string): Promise<string> => {
 export const testWorlds = (seeds: ReadonlyArray<number>): void =>
   it.each(seeds)(
     "a cluster heals to one leader, one presence, and working calls and topics (seed %i)",
+    { timeout: 600_000 },
     async (seed) => {
       const plan = planOf(seed)
       const problem = await problemOf(plan)
