@@ -19,6 +19,7 @@ import {
   withNotifications,
   withRespond
 } from "./correction.ts"
+import { isRun } from "./workflowRuns.ts"
 
 const header = "gc-discard"
 
@@ -43,14 +44,14 @@ const defectOf = (reply: AnyReply): Cause.Cause<unknown> | undefined => {
 const logged = (message: Incoming): Incoming => {
   if (message._tag !== "IncomingRequest") return message
   const { address, headers, tag } = message.envelope
-  const isRun = tag === "run" && address.entityType.startsWith("Workflow/")
-  if (!isRun && headers[header] === undefined) return message
+  const isOfWorkflow = isRun(message.envelope)
+  if (!isOfWorkflow && headers[header] === undefined) return message
   return withRespond(message, (answer) => {
     const saved = message.respond(answer)
-    const cause = isRun ? defectOf(answer.reply) : failureOf(answer.reply)
+    const cause = isOfWorkflow ? defectOf(answer.reply) : failureOf(answer.reply)
     if (cause === undefined) return saved
     const entity = `${address.entityType} ${JSON.stringify(address.entityId)}`
-    const text = isRun
+    const text = isOfWorkflow
       ? `${entity} has ended with a defect, and won't be tried again:`
       : `the persisted message ${tag} to ${entity} was sent with "discard" and has failed, so it won't be tried again:`
     return Effect.andThen(saved, Effect.logError(printable(text), cause))

@@ -39,6 +39,10 @@ export const isClosed = (scope: Scope.Scope): boolean => scope.state._tag === "C
 export const isWorkflow = ({ protocol, type }: EntityType): boolean =>
   type.startsWith("Workflow/") && protocol.requests.has("run") && protocol.requests.has("activity")
 
+/** Whether a request starts a workflow or one of its timers. */
+export const isRun = ({ address, tag }: { readonly address: EntityAddress; readonly tag: string }): boolean =>
+  tag === "run" && address.entityType.startsWith("Workflow/")
+
 /** Like `withSetups`, but only for workflows. */
 export const withWorkflowSetups = (
   base: Sharding,
