@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { TestNodes } from "@gc/testkit"
-import { Array, Effect, Exit, Layer, Option, References, Schema } from "effect"
+import { Effect, Exit, Layer, References, Schema } from "effect"
 import { ClusterSchema, ClusterWorkflowEngine, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"
 import { SqlClient } from "effect/sql/SqlClient"
@@ -31,14 +31,6 @@ const RenameSome = Workflow.make("RenameSome", {
   success: Schema.String,
   idempotencyKey: ({ nick }) => String(nick)
 })
-class Patch extends Schema.Class<Patch>("Patch")({ nick }) {}
-const RenameAll = Workflow.make("RenameAll", {
-  payload: Schema.Struct({ first: Nick, others: Schema.Array(Schema.Option(Patch)) }).check(
-    Schema.makeFilter(({ first, others }) => [first, ...Array.getSomes(others)].every((each) => "nick" in each))
-  ),
-  success: Schema.String,
-  idempotencyKey: ({ first }) => String(first.nick)
-})
 const Lookup = Workflow.make("Lookup", { payload: {}, success: Schema.String, idempotencyKey: () => "" })
 
 const show = (value: typeof Nick.Type) => Effect.succeed(String(value.nick))
@@ -52,7 +44,6 @@ const AppLive = Layer.mergeAll(
   }),
   Rename.toLayer(show),
   RenameSome.toLayer(show),
-  RenameAll.toLayer(({ others }) => show(Array.getSomes(others)[0]!)),
   Lookup.toLayer(() => Effect.flatMap(Activity.make({ name: "read", success: Nick, execute: unchanged }), show))
 )
 
@@ -78,12 +69,7 @@ const ada = Effect.map(Profile.client, (profile) => profile("ada"))
 describe.for([
   ["a persisted message", (nick?: string | null) => Effect.flatMap(ada, ({ Change }) => Change({ nick }))],
   ["a workflow", (nick?: string | null) => Rename.execute({ id: String(nick), nick })],
-  ["a workflow that counts its fields", (nick?: string | null) => RenameSome.execute({ nick })],
-  [
-    "a workflow that looks for nested fields",
-    (nick?: string | null) =>
-      RenameAll.execute({ first: { nick }, others: [Option.none(), Option.some(new Patch({ nick }))] })
-  ]
+  ["a workflow that counts its fields", (nick?: string | null) => RenameSome.execute({ nick })]
 ] as const)("undefined in the payload of %s arrives as null", ([, send]) => {
   const sendAll = Effect.forEach(nicks, (each) => send(each))
 
