@@ -140,10 +140,11 @@ describe.concurrent("in the hour before the database's clocks go back", () => {
     const day = Math.floor((end.getTime() - Date.UTC(end.getUTCFullYear(), 0)) / 86_400_000)
     return `STD0DST,${(day + 181) % 365}/0,${day}/${end.getUTCHours() + 1}:${end.getUTCMinutes()}`
   }
+  /** `NOW()` is fixed before a query takes its snapshot, so a heartbeat written in between would seem to lie ahead. */
   const countAhead = (server: Server) =>
     Effect.map(
-      server.query(`SELECT FROM cluster_runners WHERE last_heartbeat > NOW()
-        UNION ALL SELECT FROM cluster_locks WHERE acquired_at > NOW()`),
+      server.query(`SELECT FROM cluster_runners WHERE last_heartbeat > clock_timestamp()
+        UNION ALL SELECT FROM cluster_locks WHERE acquired_at > clock_timestamp()`),
       (rows) => rows.length
     )
 
@@ -184,6 +185,7 @@ describe.concurrent("in the hour before the database's clocks go back", () => {
       )
       assert.match(a.log.join(), /cannot change cluster_runners.last_heartbeat to timestamptz/)
       yield* echoOn(b, clientOf(server.url))
+      assert.notMatch(b.log.join(), /timestamptz/)
       assert.strictEqual(yield* countAhead(server), 0)
     })
   )
