@@ -2,6 +2,7 @@ import { assert, it } from "@effect/vitest"
 import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import * as Random from "effect/Random"
+import * as TestClock from "effect/testing/TestClock"
 import { type Host, hosts, scheduling } from "../support/schedules.ts"
 
 const [hour, day, week] = [3_600_000, 86_400_000, 7 * 86_400_000]
@@ -11,6 +12,9 @@ const periods = sized(
   [3, 10].map((month) => ({ timeZone: "Europe/Berlin", month, months: 1 })),
   ["Europe/Berlin", "America/New_York"].map((timeZone) => ({ timeZone, month: 1, months: 12 }))
 )
+
+/** By default, the clock moves on once the fibers that it woke have run for a real second, which catching up can take on a busy machine. */
+const patientClock = TestClock.layer({ warningDelay: "1 hour" })
 
 it.effect.each(periods)(
   "a schedule with a deploy and a kill each week does every run and repeats only those that were killed: %j",
@@ -90,5 +94,5 @@ it.effect.each(periods)(
         assert.deepStrictEqual({ cron, done: ended.size, repeated }, { cron, done: due, repeated: killed })
       }
       assert.isAtLeast(schedules[0]?.killed ?? 0, sized(4, 50))
-    }).pipe(Random.withSeed(7))
+    }).pipe(Effect.scoped, Effect.provide(patientClock), Random.withSeed(7))
 )
